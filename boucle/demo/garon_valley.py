@@ -4,14 +4,11 @@ from dataclasses import replace
 from typing import Any
 
 from boucle.before.plans.entries import types
-from boucle.before.plans.enums import MilestoneType
-from boucle.before.plans.interview import actions as interview_actions
-from boucle.before.plans.printing import actions as printing_actions
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Means, Refuge
 from boucle.before.town.records.actions import editing
 from boucle.before.town.records.sets import TownEntries
-from boucle.demo import seed
+from boucle.demo import questionnaire, seed
 from boucle.demo.plans.context import days_ago
 from boucle.demo.villeurbanne.context import minutes_ago
 from boucle.during.cases.actions import reports
@@ -56,7 +53,7 @@ def seed_preparation() -> None:
         group = territories_actions.open_territory(territory=Territory.objects.get(code=CODE))
         for code, village in content["villages"].items():
             _seed_village(Territory.objects.get(code=code), village)
-        _adopt_plan(group, seed.create_member(COORDINATOR, group), content["interview"])
+        questionnaire.adopt_plan(group, seed.create_member(COORDINATOR, group), content["interview"])
 
 
 def _seed_village(town: Territory, content: dict[str, Any]) -> None:
@@ -66,14 +63,7 @@ def _seed_village(town: Territory, content: dict[str, Any]) -> None:
         entry_set = TownEntries(town, types.BY_CONTENT[Content[kind]])
         editing.add_entry(entry_set=entry_set, user=user, fields=fields | {"is_open": False})
     if "interview" in content:
-        _adopt_plan(town, user, content["interview"])
-
-
-def _adopt_plan(place: Territory, user: User, answers: dict[str, Any]) -> None:
-    for step, data in answers.items():
-        interview_actions.save_step(territory=place, user=user, step=step, data=data)
-    plan = interview_actions.create_plans(territory=place, user=user)
-    printing_actions.record_milestone(plan=plan, user=user, type=MilestoneType.ADOPTED, on=clock.today())
+        questionnaire.adopt_plan(town, user, content["interview"])
 
 
 def seed_flood() -> None:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from django.db.models import Exists, F, Q, Subquery, prefetch_related_objects
+from django.db.models import Case, Exists, F, Q, Subquery, When, prefetch_related_objects
 
 from boucle.after.library.enums import NotebookPreset
 from boucle.after.library.models import Notebook
@@ -108,14 +108,17 @@ def _list_running(place: Territory) -> list[Situation]:
 
 
 def list_risks(territory: Territory) -> Sequence[Risk]:
-    """Return the risks that public plans list for the territory. Each has the `reference` of its section.
+    """Return the territory's public risks. Each has the `leaflet_slug` of its town, or else its section's `reference`.
 
     A hazard appears once, under its first risk: the register's sub-types share their advice.
     """
     is_here = Q(territory__outward__outside=territory) | Q(
         territories_queries.match_containing(territory.pk, "town"), territory=None
     )
-    public = Risk.objects.filter(is_here & presets.IS_PUBLIC).annotate(reference=F("section__contribution__reference"))
+    public = Risk.objects.filter(is_here & (presets.IS_PUBLIC | presets.IS_IN_LEAFLET)).annotate(
+        reference=F("section__contribution__reference"),
+        leaflet_slug=Case(When(town__leaflet__is_public=True, then="town__slug")),
+    )
     groups = hazards.group_risks(public.order_by("position", "id")[:MAX_RISK_ROWS])
     return [risks[0] for rank, risks in enumerate(groups) if rank < MAX_RISKS or hazards.is_official(risks)]
 

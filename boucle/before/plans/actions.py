@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import queries, rules
 from boucle.before.plans.enums import MilestoneType
-from boucle.before.plans.models import Milestone, Plan, Regime
+from boucle.before.plans.models import Leaflet, Milestone, Plan, Regime
 from boucle.commons.search.indexing.actions import update
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
@@ -91,6 +91,7 @@ def close_to_public(*, plan: Plan, user: User) -> Plan:
     """Hide the plan from the public. Its sections keep their state, so publishing it again shows the same sections."""
     rules.check_manage(plan, user)
     if plan.opened_at is not None:
+        Leaflet.objects.filter(former_plan=plan, is_limited=True).update(is_public=False)
         plan.opened_at = None
         plan.save(update_fields=["opened_at"])
         _reindex_plan(plan)

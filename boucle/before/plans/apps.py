@@ -124,21 +124,17 @@ def _register_team() -> None:
 
     registry.CANDIDATE_PROVIDERS.append(actions.list_candidates)
     events.invitation_created.connect(actions.copy_invited_email)
-    events.member_joined.connect(actions.link_new_member)
-    events.phone_changed.connect(actions.follow_account_phone)
 
 
 def _register_records() -> None:
     from boucle.before.plans.entries import uses
     from boucle.before.plans.entries.actions import listing, milestones
-    from boucle.before.plans.interview import actions as interview_actions
-    from boucle.before.plans.team import actions as team_actions
+    from boucle.before.plans.leaflet import actions as leaflet_actions
     from boucle.before.town import events, registry
 
     events.entries_changed.connect(listing.follow_change)
-    events.entries_changed.connect(interview_actions.replace_blank_services)
+    events.entries_changed.connect(leaflet_actions.follow_records)
     events.contacts_confirmed.connect(milestones.record_yearly_check)
-    events.phone_replaced.connect(team_actions.follow_contact_phone)
     registry.USE_FINDERS.append(uses.list_uses)
 
 

@@ -42,8 +42,6 @@ class Stage(models.TextChoices):
 
 class Mark(models.TextChoices):
     CURRENT = "current", _("up to date")
-    SOON = "soon", _("to review soon")
-    LATE = "late", pgettext_lazy("section", "to review")
     DRAFT = "draft", _("draft")
     MODEL = "model", _("model text")
     GONE = "gone", _("archived")

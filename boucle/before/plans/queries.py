@@ -17,11 +17,10 @@ REMOVED_STATES = (State.REJECTED, State.WITHDRAWN, State.ARCHIVED)  # such a sec
 CLOSED_SECTIONS = Q(section__plan__opened_at=None)
 CLOSED_NOTES = Q(note__section__plan__opened_at=None)
 UNPUBLISHED_SECTIONS = Q(contribution__state__in=[State.PROPOSED, State.RETURNED])
-APPROVED_SECTIONS = Q(contribution__state=State.PUBLISHED) | (UNPUBLISHED_SECTIONS & Q(reviewed_on__isnull=False))
 
 
 def _list_plans() -> QuerySet[Plan]:
-    return Plan.objects.select_related("territory").prefetch_related(
+    return Plan.objects.select_related("territory", "replaced_by").prefetch_related(
         Prefetch("shared_with", Territory.objects.order_by("name", "code"))
     )
 
@@ -30,9 +29,13 @@ def find_plan(slug: str) -> Plan | None:
     return _list_plans().filter(slug=slug).first()
 
 
+def is_replaced_by_public_leaflet(plan: Plan) -> bool:
+    return hasattr(plan, "replaced_by") and plan.replaced_by.is_public
+
+
 def list_territory_plans(place: Territory) -> QuerySet[Plan]:
     """Return a territory's own plans, then those shared with it."""
-    plans = _list_plans().filter(Q(territory=place) | Q(pk__in=place.shared_plans.values("pk")))
+    plans = _list_plans().filter(Q(territory=place) | Q(pk__in=place.shared_plans.values("pk")), replaced_by=None)
     return plans.order_by(Case(When(territory=place, then=0), default=1), "name", "id")
 
 

@@ -1,4 +1,5 @@
 from django.apps import AppConfig
+from django.db.models.signals import post_migrate, post_save
 
 REMINDER_INTERVAL_SECONDS = 6 * 60 * 60
 
@@ -13,3 +14,16 @@ class TownConfig(AppConfig):
 
         reminders = registry.PeriodicTask("yearly checks", REMINDER_INTERVAL_SECONDS, checks_actions.send_reminders)
         registry.register_periodic(reminders)
+        self._link_accounts()
+
+    def _link_accounts(self) -> None:
+        from boucle.before.town import events
+        from boucle.before.town.records.actions import accounts
+        from boucle.foundation.accounts.events import phone_changed
+
+        events.entries_changed.connect(accounts.follow_entries)
+        events.phone_replaced.connect(accounts.follow_contact_phone)
+        phone_changed.connect(accounts.follow_account_phone)
+        post_save.connect(accounts.follow_scope, sender="accounts.Scope")
+        post_save.connect(accounts.follow_user, sender="accounts.User")
+        post_migrate.connect(accounts.finish_upgrade, sender=self)

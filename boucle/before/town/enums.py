@@ -49,6 +49,11 @@ class StakeType(models.TextChoices):
     CAMP = "camp", _("campsite, travellers’ site")
     PRIORITY = "priority", _("priority site for electricity")
     VULNERABLE = "vulnerable", _("vulnerable people at home")
+    POST = "post", _("command post")
+    FALLBACK = "fallback", _("fallback location")
+
+
+MEETING_PLACES = (StakeType.POST, StakeType.FALLBACK)  # of the crisis team
 
 
 # No export, page or index may hold priority sites (order of 5 July 1990) or the register of vulnerable people (Code de

@@ -13,7 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.before.town.enums import Content
 from boucle.before.town.importing import views as importing_views
 from boucle.before.town.models import Entry, Held
-from boucle.before.town.records import queries, types
+from boucle.before.town.records import numbers, queries, types
 from boucle.before.town.records import views as records_views
 from boucle.before.town.records.sets import TownEntries
 from boucle.before.town.records.types import EntryType
@@ -87,7 +87,7 @@ def record_list(request: MemberRequest, slug: str, content: str) -> HttpResponse
     entry_set = get_entries(request, slug, content)
     type_ = entry_set.type
     words = text.clean_line(request.GET.get("q", ""))[:100]
-    records = entry_set.select().select_related("contact" if type_.has_contact else "territory")
+    records = entry_set.select().select_related("contact__holder" if type_.has_contact else "territory")
     if words:
         name = next(each for each in type_.key if each != "territory")
         by_holder = Q(contact__name__icontains=words) if type_.has_contact else Q()
@@ -104,6 +104,12 @@ def record_list(request: MemberRequest, slug: str, content: str) -> HttpResponse
         "rows": [build_row(each, type_) for each in page],
         "can_import": importing_views.can_import(type_),
     }
+    if content == Content.DIRECTORY:
+        context |= {
+            "member_ids": set(queries.select_members(entry_set.town).values_list("pk", flat=True)),
+            "other_members": queries.select_members_without_role(entry_set.town),
+            "numbers": numbers.list_outside_numbers(entry_set.town),
+        }
     return render(request, "town/list.html", context)
 
 

@@ -2,14 +2,12 @@
 
 from datetime import datetime, timedelta
 
-from boucle.before.plans import actions
 from boucle.before.plans.activation.actions import activations
-from boucle.before.plans.enums import Hazard, MilestoneType
-from boucle.before.plans.interview import actions as interview_actions
-from boucle.before.plans.models import Plan, Scenario
-from boucle.before.plans.printing import actions as printing_actions
+from boucle.before.plans.enums import Hazard
+from boucle.before.plans.models import Scenario
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.commons.moderation.actions import close
+from boucle.demo import questionnaire
 from boucle.demo.plans.context import days_ago
 from boucle.demo.villeurbanne import public_data
 from boucle.demo.villeurbanne.context import CODE, load_data
@@ -30,14 +28,8 @@ def seed_plan(town: Territory, mayor: User) -> Scenario:
     """Create and publish the plan and its DICRIM (the risk leaflet for residents). Return the flood scenario."""
     with clock.freeze(days_ago(ADOPTED_DAYS_AGO)):
         public_data.seed_known_facts(town, mayor)
-        for step, data in load_data("interview").items():
-            interview_actions.save_step(territory=town, user=mayor, step=step, data=data)
-        plan = interview_actions.create_plans(territory=town, user=mayor)
-        for each in Plan.objects.filter(territory=town, pk__gte=plan.pk):
-            actions.open_to_public(plan=each, user=mayor)
-            for section in each.sections.select_related("contribution").order_by("pk"):
-                sections_actions.publish_section(section=section, user=mayor)
-        printing_actions.record_milestone(plan=plan, user=mayor, type=MilestoneType.ADOPTED, on=clock.today())
+        plan = questionnaire.adopt_plan(town, mayor, load_data("interview"))
+        sections_actions.open_plan_with_sections(plan=plan, user=mayor, sections=list(plan.sections.order_by("pk")))
     public_data.seed_news(town)
     return get_flood_scenario()
 

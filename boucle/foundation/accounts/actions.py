@@ -196,7 +196,6 @@ def _redeem_invitation(invitation: Invitation, user: User) -> Scope:
     if is_joining:
         territories_actions.set_group_access(commune=scope.territory, access=GroupAccess.FIGURES, is_chosen=False)
     events.invitation_closed.send(sender=None, invitation=invitation)
-    events.member_joined.send(sender=None, scope=scope)
     return scope
 
 

@@ -4,6 +4,5 @@ from django.dispatch import Signal
 
 invitation_created = Signal()  # sent with `invitation`
 invitation_closed = Signal()  # sent with `invitation` when it is accepted, withdrawn or replaced
-member_joined = Signal()  # sent with `scope`
 scope_reduced = Signal()  # sent with `scope` and `by` once it is removed or made read-only
 phone_changed = Signal()  # sent with `user` and `old_phone` when a member enters a new number

@@ -47,7 +47,7 @@ DECLARED = {
         "plans": (
             "annotate approaches calendar card_pdf debrief documents entries law list map map_image means_geojson"
             " neighbours note offline_worker plan plan_docx plan_odt plan_pdf propose role_pdf section sheet_pdf"
-            " stakes_geojson versions"
+            " stakes_geojson versions leaflet leaflet_file leaflet_map"
         ),
         "recovery": "declare public",
         "server": "health metrics ready",

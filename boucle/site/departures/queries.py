@@ -7,7 +7,6 @@ from django.db.models import Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from boucle.after.recovery.models import File
-from boucle.before.plans.activation import recipients
 from boucle.before.plans.models import Recipient, Section
 from boucle.before.town.models import Person
 from boucle.commons.opendata.models import ApiKey
@@ -133,14 +132,7 @@ def select_report_readers(user: User, places: Places) -> QuerySet[Reader]:
 
 def select_directory_entries(user: User, places: Places) -> QuerySet[Person]:
     """Select the user's roles in the towns' contacts, through which an activation would still call them."""
-    found: set[int] = set()
-    for town in Territory.objects.filter(pk__in=Person.objects.filter(town__in=places).values("town")):
-        people = recipients.list_town_people(town)
-        accounts = list(dict.fromkeys([*recipients.list_crisis_staff(recipients.find_own_plan(town), town), user]))
-        for index, account in recipients.match_accounts(people, accounts, town.country).items():
-            if account == user:
-                found |= people[index].entry_ids
-    return Person.objects.filter(pk__in=found).select_related("town")
+    return Person.objects.filter(town__in=places, contact__holder__account=user).select_related("town")
 
 
 def select_role_tasks(user: User, places: Places) -> QuerySet[Task]:

@@ -8,7 +8,7 @@ from functools import cached_property
 
 from django.db import models
 from django.db.models import Count, Exists, Max, OuterRef, Q
-from django.db.models.functions import TruncDate
+from django.db.models.functions import Coalesce, TruncDate
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
@@ -167,8 +167,10 @@ def _iter_activations(group: Territory, ids: Collection[int]) -> Iterator[tuple[
     joint = started.filter(is_real | is_tested, situation__territory=group)
     yield from joint.filter(situation__communes__in=ids).values_list("situation__communes", "day")
     answers = Recipient.objects.filter(activation__in=joint.values("pk"), answer=CallOutAnswer.COMING)
-    present = answers.filter(user__scopes__territory__in=ids).annotate(day=TruncDate("activation__started_at"))
-    yield from present.order_by().values_list("user__scopes__territory", "day").distinct()
+    present = answers.annotate(
+        town=Coalesce("user__scopes__territory", "contact__holder__town"), day=TruncDate("activation__started_at")
+    )
+    yield from present.filter(town__in=ids).order_by().values_list("town", "day").distinct()
 
 
 def _list_clocks(country: str) -> list[Clock]:

@@ -91,8 +91,8 @@ def _describe_plan(place: Territory) -> Figure:
     note = ngettext("%(count)s to complete", "%(count)s to complete", left) % {"count": left} if left else ""
     url = plans_queries.build_law_url(plan)
     tone = "warning" if left else "success"
-    if to_review := sum(each.late_count for each in checklists):
-        note = _("%(count)s to review") % {"count": to_review}
+    if plan.is_rereading_due:
+        note = _("To reread")
         tone = "warning"
     if late := sum(each.status == Status.LATE for each in deadlines.list_legal_deadlines(plan, is_staff=True)):
         note = ngettext("%(count)s deadline missed", "%(count)s deadlines missed", late) % {"count": late}

@@ -79,7 +79,7 @@ def test_a_pack_contains_the_contacts_and_resources_of_its_role() -> None:
     packed = [made for role in ("Maire", "Logistique") if (made := packs.build_pack(whole, role))]
     mayor, logistics = packed
     assert [str(row.entry) for row in mayor.people] == ["Officier de garde"]
-    assert "Fontainier d’astreinte" in [str(row.entry) for row in (*mayor.services, *mayor.other_people)]
+    assert "Fontainier d’astreinte" in [str(row.entry) for row in logistics.services]
     assert [str(link.row.entry) for link in mayor.chain] == ["Officier de garde", "Logistique"]
     assert {contact.email for contact in mayor.contacts} == {"garde@example.org", "travaux@example.org"}
     lists = [placed.entry_list for placed in logistics.lists if placed.entry_list]
@@ -87,7 +87,7 @@ def test_a_pack_contains_the_contacts_and_resources_of_its_role() -> None:
     printed = [
         {part.title: repr(part.blocks) for part in documents.build_pack_document(whole, each).parts} for each in packed
     ]
-    assert "Officier de garde" in printed[0]["Qui appeler"] and "garde@example.org" in printed[0]["Annuaire"]
+    assert "Officier de garde" in printed[0]["Qui appeler"] and "Annuaire" not in printed[0]
     assert "Groupe n° 2" in printed[1]["Moyens disponibles"]
 
 

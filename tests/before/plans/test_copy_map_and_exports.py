@@ -92,12 +92,12 @@ def test_an_unusable_zone_gets_its_cause(data: str, cause: str) -> None:
         engine.parse_zone(data.encode())
 
 
-def test_a_pack_has_numbers_resources_shelters_and_a_map_without_any_tagging(plan: Plan) -> None:
+def test_a_pack_has_numbers_resources_and_shelters_without_any_tagging(plan: Plan) -> None:
     whole = content.load_plan_content(plan, is_staff=True)
     pack = packs.build_pack(whole, "Accueil")
     assert pack is not None
     printed = repr(documents.build_pack_document(whole, pack))
-    assert [word for word in ("Anne Inventée", "15 kVA", "Salle des fêtes", "<svg") if word not in printed] == []
+    assert [word for word in ("Anne Inventée", "15 kVA", "Salle des fêtes") if word not in printed] == []
     assert [contact.name for contact in pack.contacts] == ["Anne Inventée"]
     assert "06 39" not in content.strip_personal_data(whole).sections[0].staff_text
 

@@ -47,8 +47,7 @@ def section(plan: Plan, title: str) -> Section:
 
 def test_nineteen_sections_match_the_reference_page(plan: Plan) -> None:
     found = tree.build_tree(plan, is_staff=True)
-    assert found.counts == {Mark.CURRENT: 13, Mark.SOON: 2, Mark.LATE: 1, Mark.DRAFT: 3}
-    assert [node.label for node in found.late] == ["2.2 Fiche inondation"]
+    assert found.counts == {Mark.CURRENT: 16, Mark.DRAFT: 3}
     assert [node.number for node in found.roots] == ["1", "2", "3", "4", "5", "6"]
     assert plan.sections.filter(contribution__state=State.ARCHIVED).count() == 1
     assert set(plan.sections.values_list("content", flat=True)) == set(Content)
@@ -56,7 +55,7 @@ def test_nineteen_sections_match_the_reference_page(plan: Plan) -> None:
 
 def test_legal_coverage_and_planning_approaches_show_realistic_progress(plan: Plan) -> None:
     assert [each.counts for each in coverage.list_coverage(plan)] == [
-        {Verdict.COVERED: 26, Verdict.PARTIAL: 4, Verdict.LATE: 1, Verdict.UNREVIEWED: 0, Verdict.MISSING: 0}
+        {Verdict.COVERED: 27, Verdict.PARTIAL: 4, Verdict.UNREVIEWED: 0, Verdict.MISSING: 0}
     ]
     due = next(one.due_on for one in deadlines.list_legal_deadlines(plan) if one.code == "contacts")
     assert due is not None

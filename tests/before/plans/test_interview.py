@@ -14,15 +14,14 @@ from boucle.before.plans.importing.actions import import_plan
 from boucle.before.plans.importing.engine.outline import Chapter
 from boucle.before.plans.importing.preview import Preview
 from boucle.before.plans.interview import actions, model_text
-from boucle.before.plans.law import checklists, coverage, deadlines
-from boucle.before.plans.law.actions import reminders
+from boucle.before.plans.law import checklists, coverage
 from boucle.before.plans.models import Card, Interview, Message, Plan, Section
 from boucle.before.plans.printing import content, documents, packs, parts
-from boucle.before.plans.sections import summary
+from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.town.models import Person, Refuge, Risk
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.during.crisis.team import engine as team_engine
-from boucle.foundation.accounts.models import Invitation, User
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, sms
 from boucle.foundation.files.engine.documents.blocks import Table
 from boucle.foundation.situations.enums import Nature
@@ -58,19 +57,19 @@ def test_the_interview_ticks_known_risks_resumes_and_is_purged_when_abandoned() 
     answer(client, place, "risks", hazards=["heat"], pause="")
     assert client.get(url).context["step"] == "risks"
     answer(client, place, "risks", hazards=["heat"])
-    assert answer(client, place, "team", person2_phone="06 39 98 00 01").status_code == 422
-    assert client.get(url).context["step"] == "team"
-    assert answer(client, place, "contacts")["Location"].endswith("?step=team") and not Plan.objects.exists()
+    assert answer(client, place, "roles").status_code == 422
+    assert client.get(url).context["step"] == "roles"
+    assert answer(client, place, "contacts")["Location"].endswith("?step=roles") and not Plan.objects.exists()
     assert plan_pages.client_for(accounts.stranger()).get(url).status_code == 403
     assert actions.purge_abandoned() == 0
     Interview.objects.update(updated_at=clock.now() - timedelta(days=91))
     assert actions.purge_abandoned() == 1
 
 
-def test_a_french_draft_is_private_with_a_dicrim_and_no_belgian_role(pcs: Plan) -> None:
-    assert sorted(Plan.objects.filter(opened_at=None).values_list("regimes__code", flat=True)) == ["dicrim", "pcs"]
+def test_a_french_draft_is_private_and_has_no_belgian_role(pcs: Plan) -> None:
+    assert sorted(Plan.objects.filter(opened_at=None).values_list("regimes__code", flat=True)) == ["pcs"]
     assert not Interview.objects.exists() and not Person.objects.exclude(discipline="").exists()
-    assert Risk.objects.filter(label="Séisme").get().sections.count() == 2
+    assert Risk.objects.filter(label="Séisme").get().sections.count() == 1
     assert Person.objects.get(stands_in_for__isnull=False).stands_in_for.function == "Maire"
     client, reference = plan_pages.client_for(pcs.created_by), pcs.sections.get(content="cards").contribution.reference
     assert not re.search(r"\bD4\b", client.get(f"/s/{reference}/write/").text)  # a random token may hold it
@@ -89,14 +88,13 @@ def test_model_text_is_marked_and_counts_only_once_reviewed(pcs: Plan) -> None:
     assert "non relu" in documents.build_pack_document(whole, packs.build_pack(whole, "Maire")).state
     review(pcs, "Moyens matériels", seen="99")
     assert not pcs.sections.exclude(reviewed_on=None).exists()
-    following = pcs.sections.get(contribution__title="Réserve communale et bénévoles")
-    assert review(pcs, "Moyens matériels")["Location"] == f"/s/{following.contribution.reference}/"
+    assert review(pcs, "Moyens matériels")["Location"] == f"/plans/{pcs.slug}/adopt/"
     review(pcs, "Documents de référence sur les risques")
     verdicts = get_verdicts(pcs)
     assert [verdicts[code] for code in ("means-own", "means-private", "risks-department")] == [
         "covered",
         "missing",
-        "partial",
+        "missing",
     ]
     assert count_printed_marks() == pcs.sections.count() - 2
 
@@ -106,24 +104,16 @@ def test_coverage_figures_agree_and_add_up_in_the_headline_the_table_and_each_ch
         covered, total, *others = map(int, re.findall(r"\d+", label))
         return [each for each in (covered, *others) if each], total
 
-    pcs.sections.filter(content="cards").update(reviewed_on=clock.today() - timedelta(days=400))
+    pcs.sections.get(content="directory").points.update_or_create(
+        regime="pcs", code="command-post", defaults={"is_partial": True}
+    )
     pcs.sections.filter(content__in=["means", "directory"]).update(reviewed_on=clock.today())
     pcs.sections.filter(contribution__title__startswith="Documents de référence").update(reviewed_on=clock.today())
     found = coverage.list_coverage(pcs)[0]
     assert all(found.counts.values())
     labels = [*(chapter.label for chapter in found.chapters), found.figure.headline]
     for label, (_title, *cells) in zip(labels, found.figure.table.rows, strict=True):
-        covered, partial, late, *others = cells
-        assert read(label) == ([each for each in (covered + late, late, partial, *others) if each], sum(cells))
-
-
-def test_an_approved_private_section_dates_the_print_and_falls_due_for_review(pcs: Plan) -> None:
-    assert content.load_plan_content(pcs, is_staff=True).revised_at is None
-    pcs.sections.filter(content="means").update(reviewed_on=clock.today() - timedelta(days=400))
-    assert content.load_plan_content(pcs, is_staff=True).revised_at is not None
-    assert get_verdicts(pcs)["means-own"] == "late" and summary.get_pending_work(pcs).late == 1
-    assert [b"Moyens" in deadlines.render_calendar(pcs, is_staff=each) for each in (True, False)] == [True, False]
-    assert reminders.send_reminders() == 1
+        assert read(label) == ([each for each in cells if each], sum(cells))
 
 
 def test_a_drafted_scenario_gives_tasks_that_the_workspace_recognises(pcs: Plan) -> None:
@@ -145,7 +135,7 @@ def test_the_printed_call_order_lists_each_person_once_and_names_missing_numbers
     whole = content.load_plan_content(pcs, is_staff=True)
     (directory,) = (each for each in parts.list_all_entry_blocks(whole.sections) if each.kind == "directory")
     assert [(each.rank, each.function.count("·") + 1) for each in directory.chain] == [("1", 2), ("2", 4)]
-    assert directory.others[-1].phones == ("Numéro non renseigné",)
+    assert directory.chain[-1].phones == ("Numéro non renseigné",)
 
 
 def test_a_model_alert_has_translations_until_it_is_edited(pcs: Plan) -> None:
@@ -167,16 +157,23 @@ def test_editing_a_card_changes_the_tasks_of_its_scenarios(pcs: Plan) -> None:
     assert cards_engine.parse_step("Appeler (le 112)")["minutes"] is None
 
 
-def test_a_reviewed_belgian_draft_addresses_every_legal_point(pgui: Plan) -> None:
+def test_a_reviewed_belgian_draft_lacks_only_what_was_skipped(pgui: Plan) -> None:
     Section.objects.update(reviewed_on=clock.today())
-    assert Plan.objects.count() == 1 and "missing" not in get_verdicts(pgui).values()
+    assert [code for code, verdict in get_verdicts(pgui).items() if verdict == "missing"] == [
+        "risks-analysis",
+        "risks-special",
+    ]
     assert not pgui.sections.filter(contribution__text__regex="préfet|mairie").exists()
 
 
 def test_model_plans_cite_only_points_of_their_checklist() -> None:
-    for model in (model_text.load("FR"), model_text.load("FR")["leaflet"], model_text.load("BE")):
+    for model in (model_text.load("FR"), model_text.load("BE")):
         regime = checklists.load_regimes()[model["regime"]]
-        cited = {code for section in model["sections"] for code in section.get("points", ())}
+        cited = {
+            code
+            for section in model["sections"]
+            for code in (*section.get("points", ()), *section.get("answered_points", {}).values())
+        }
         assert cited and cited <= regime.build_checklist(regime.versions[-1]).codes
 
 
@@ -204,20 +201,17 @@ def old_plan() -> Plan:
 
 def test_the_interview_completes_an_imported_plan_without_asking_twice(old_plan: Plan) -> None:
     plan, place, user = old_plan, old_plan.territory, old_plan.created_by
-    client, now = plan_pages.client_for(user), clock.now()
-    dates = {"invited_at": now, "expires_at": now + timedelta(days=1)}
-    Invitation.objects.create(territory=place, email="luc@exemple.fr", phone="0639980002", invited_by=user, **dates)
+    client = plan_pages.client_for(user)
     assert "Compléter le plan" in client.get(f"/plans/{plan.slug}/").text
     typed, pages, fields = {"risks": {"hazards": ["heat"]}, "contacts": {"vulnerable": "12"}}, "", set()
-    for step in ("risks", "team", "roles", "places", "equipment", "contacts"):
+    for step in ("risks", "roles", "places", "equipment", "contacts"):
         page = client.get(f"/t/{place.slug}/plans/interview/")
         defaults = {field.name: field.value() for field in page.context["form"] if field.value()}
-        pages, fields = pages + page.text, fields | set(page.context["form"].fields)
+        pages, fields = pages + page.text, fields | {row.key for row in page.context["form"].rows if not row.entry}
         response = answer(client, place, step, **defaults | typed.get(step, {}))
-    assert response["Location"] == f"/plans/{plan.slug}/" and Plan.objects.count() == 2
+    assert response["Location"] == f"/plans/{plan.slug}/adopt/" and Plan.objects.count() == 1
     assert "Gymnase" in pages and fields & {"stock1", "stock2", "power", "water"} == {"stock1", "water"}
     command = plan.sections.get(parent__contribution__title="Poste de commandement")
-    assert "voir « Poste de commandement »" in command.contribution.text
     assert not plan.sections.filter(staff_texts__isnull=False).exists()  # no table is kept twice
     assert "Aucun contenu" not in client.get(f"/s/{command.parent.contribution.reference}/").text
     assert plan.regimes.get().code == "pcs" and plan.scenarios.count() == 2
@@ -226,7 +220,6 @@ def test_the_interview_completes_an_imported_plan_without_asking_twice(old_plan:
     assert client.get(f"/t/{plan.territory.slug}/town/").context["has_only_private_shelters"]
     mayor = Person.objects.get(contact__name="Anne Roy")
     assert (mayor.function, mayor.rank, mayor.deputies.get().contact.name) == ("Maire", 1, "Paul Gay")
-    assert Person.objects.get(rank=2).contact.email == "luc@exemple.fr"
     assert "Compléter le plan" not in client.get(f"/plans/{plan.slug}/").text
     whole = content.load_plan_content(plan, is_staff=True)
     paper = documents.build_pack_document(whole, packs.build_pack(whole, "Maire"))
@@ -237,6 +230,7 @@ def test_the_interview_completes_an_imported_plan_without_asking_twice(old_plan:
 def test_opening_a_plan_publishes_only_the_reviewed_sections_that_are_ticked(pcs: Plan) -> None:
     ticked, with_blanks, _directory, unticked, _references, unreviewed = pcs.sections.order_by("pk")[:6]
     pcs.sections.filter(pk__in=[ticked.pk, with_blanks.pk, unticked.pk]).update(reviewed_on=clock.today())
+    sections_actions.revise_section(section=with_blanks, user=pcs.created_by, content={"text": "[à compléter]"})
     client, url = plan_pages.client_for(pcs.created_by), f"/plans/{pcs.slug}/open/"
     assert client.get(url).text.count('name="section"') == 2
     client.post(url, {"section": [each.contribution.reference for each in (ticked, with_blanks, unreviewed)]})
@@ -244,6 +238,7 @@ def test_opening_a_plan_publishes_only_the_reviewed_sections_that_are_ticked(pcs
 
 
 def test_a_reviewed_plan_with_blanks_is_not_called_up_to_date(pcs: Plan) -> None:
+    sections_actions.add_section(plan=pcs, user=pcs.created_by, title="Repli", text="[à compléter]")
     pcs.sections.update(reviewed_on=clock.today())
     page = plan_pages.client_for(pcs.created_by).get(f"/plans/{pcs.slug}/").text
     assert "encore des passages à compléter" in page and "Toutes sont à jour" not in page

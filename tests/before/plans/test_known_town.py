@@ -11,13 +11,15 @@ from django.db import connection
 from django.urls import reverse
 from django.utils import translation
 
-from boucle.before.plans import actions, blanks, hazards
+from boucle.before.plans import hazards
 from boucle.before.plans.activation.instructions import list_first_instructions
 from boucle.before.plans.entries import types
 from boucle.before.plans.interview import model_text
+from boucle.before.plans.leaflet.actions import save_leaflet
+from boucle.before.plans.leaflet.content import build_content
+from boucle.before.plans.leaflet.document import build_document
+from boucle.before.plans.leaflet.queries import get_leaflet
 from boucle.before.plans.models import Message, Plan
-from boucle.before.plans.printing import content, leaflet
-from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.town.importing.risk_import import GASPAR_CODES, resolve_risk_code
 from boucle.before.town.models import Disaster, HazardZone, Person, Refuge, Risk, Stake
 from boucle.before.town.records.actions import editing
@@ -77,10 +79,6 @@ def pcs() -> Plan:
     return Plan.objects.get(slug=answer(client, place, "contacts")["Location"].split("/")[2])
 
 
-def load_dicrim() -> content.PlanContent:
-    return content.load_plan_content(Plan.objects.get(regimes__code="dicrim"), is_staff=True)
-
-
 def add_risks(plan, codes):
     list_officially(plan.territory, codes)
     plan_pages.client_for(plan.created_by).post(reverse("plans:official_risks", args=[plan.territory.slug]))
@@ -135,7 +133,7 @@ def test_a_late_risk_gets_the_same_content_once_and_no_text_lists_the_risks(pcs)
     for rows in (pcs.sections, Message.objects):
         assert sorted(rows.exclude(hazard="").values_list("hazard", flat=True)) == expected
     assert sorted(pcs.scenarios.values_list("hazard", flat=True)) == ["", "flood", "volcano"]
-    panels = leaflet.build_leaflet(load_dicrim()).panels
+    panels = build_content(get_leaflet(pcs.territory)).panels
     assert [(len(each.steps), bool(each.role)) for each in panels] == [(3, True)] * 4
     for plan in Plan.objects.all():
         assert not plan.sections.filter(hazard="", contribution__text__icontains="radon").exists()
@@ -149,48 +147,41 @@ def test_the_plan_prints_and_maps_the_records_that_came_before_it(pcs):
     assert "École des Tilleuls" in read_main(get(pcs, "map/")).text and text.count("École des Tilleuls") == 2
 
 
-def test_the_questionnaire_asks_only_for_what_the_records_lack(pcs):
+def test_the_questionnaire_shows_what_the_records_hold(pcs):
     client, place = plan_pages.client_for(pcs.created_by), pcs.territory
-    url = f"/t/{place.slug}/plans/interview/?step=contacts"
-    form = client.get(url).context["form"]
-    assert {"hall", "police", "authority"} & set(form.fields) == {"authority"} and not form["site1_variety"].value()
-    assert [legend for legend, _fields, is_open in form.groups if legend and is_open] == ["Numéros utiles"]
-    assert set(answer(client, place, "contacts", site1_name="Camping").context["form"].errors) == {"site1_variety"}
-    Person.objects.filter(function="Mairie").update(function="Urbanisme", organisation="Mairie")
-    assert "hall" in client.get(url).context["form"].fields
+    rows = client.get(f"/t/{place.slug}/plans/interview/?step=contacts").context["form"].rows
+    assert [row.legend for row in rows if row.entry] == [
+        "Mairie",
+        "Peloton de gendarmerie du Pont",
+        "École des Tilleuls",
+    ]
+    rows = answer(client, place, "contacts", site1_name="Camping").context["form"].rows
+    assert [(row.key, name) for row in rows for name in row.form.errors] == [("site1", "variety")]
 
 
-def test_a_number_that_comes_late_replaces_its_empty_row(pcs):
+def test_a_number_that_comes_late_joins_the_plan(pcs):
     record(pcs.territory, pcs.created_by, Person, function="Préfecture", public_phone="04 65 71 00 22")
     directory = pcs.sections.get(content="directory")
     assert [each.public_phone for each in directory.persons.filter(function__startswith="Préf")] == ["04 65 71 00 22"]
-    assert directory.persons.filter(function__startswith="Service des eaux").exists() and not directory.has_blanks
 
 
 def test_the_dicrim_gives_the_same_facts_on_paper_and_on_the_web(pcs, client):
-    dicrim, user = load_dicrim().plan, pcs.created_by
-    assert not dicrim.sections.get(content="risks").has_blanks
-    actions.open_to_public(plan=dicrim, user=user)
-    for section in dicrim.sections.all():
-        text = blanks.strip_blanks(section.contribution.text)
-        sections_actions.revise_section(section=section, user=user, content={"text": text})
-        sections_actions.publish_section(section=section, user=user)
-    url = f"/plans/{dicrim.slug}/"
+    save_leaflet(town=pcs.territory, user=pcs.created_by, is_public=True)
+    url = f"/t/{pcs.territory.slug}/leaflet/"
     page = client.get(url)
     facts = (HALL, "38 fois, la dernière en septembre 2020", "juillet 2022", "Crue centennale", "cancer du poumon")
-    for text in (read_main(page).text, " ".join(read_pdf(client.get(f"{url}plan.pdf")))):
+    for text in (read_main(page).text, " ".join(read_pdf(client.get(f"{url}leaflet.pdf")))):
         assert [each for each in facts if each not in text] == []
         assert "Tilleuls" not in text and "04 65 71 00 21" not in text
-    image = reverse("plans:map_image", args=[dicrim.slug])
+    image = f"{url}map.svg"
     assert image in page.text and len(page.content) < 50_000 and "<svg" in client.get(image).text
 
 
 @pytest.mark.parametrize("codes", ["", NANTES, pytest.param(CODES, marks=pytest.mark.exhaustive)])
 def test_the_dicrim_fills_two_sides(pcs, codes):
     known = (resolve_risk_code(code, "") for code in codes.split() if code not in ("11", "18"))
-    risks = Risk.objects.bulk_create(Risk(town=pcs.territory, label=label, hazard=hazard) for label, hazard in known)
-    load_dicrim().plan.sections.get(content="risks").risks.add(*risks)
-    assert count_filled_panels(leaflet.build_document(load_dicrim())) == 6
+    Risk.objects.bulk_create(Risk(town=pcs.territory, label=label, hazard=hazard) for label, hazard in known)
+    assert count_filled_panels(build_document(get_leaflet(pcs.territory))) == 6
 
 
 def test_the_upgrade_refiles_radon_and_water_cuts(pcs):

@@ -60,18 +60,6 @@ def test_a_deadline_is_an_event_of_the_whole_day_with_its_alarm(settings: Settin
     assert plan.name in event["description"]
 
 
-def test_a_section_to_review_is_an_event_and_a_draft_is_none() -> None:
-    plan = due()
-    section = plans_factories.section(plan, title="Eau potable inventée", holder="Service inventé")
-    plans_factories.draft(plan, title="Secret de brouillon")
-    found = events(plan)
-    review = found[f"section-{section.contribution.uid}@localhost"]
-    assert review["dtstart"].dt == section.contribution.review_on
-    assert review["summary"] == insert_no_break_spaces("À revoir : Eau potable inventée")
-    assert "Service inventé" in review["description"]
-    assert len(found) == 2
-
-
 def test_the_calendar_uses_the_request_language() -> None:
     plan = due()
     (event,) = events(plan, "en").values()
@@ -114,11 +102,11 @@ def test_nobody_is_named_in_the_calendar() -> None:
     assert [word for word in (keeper.email, keeper.name, coordinator.email, coordinator.name) if word in text] == []
 
 
-def test_a_plan_without_a_list_or_with_an_unknown_one_has_its_reviews_alone() -> None:
+def test_a_plan_without_a_list_or_with_an_unknown_one_has_no_deadline() -> None:
     plan = plans_factories.plan()
-    section = plans_factories.section(plan)
+    plans_factories.section(plan)
     plan_law_factories.stored(plan, "psc", date(2020, 1, 1))
-    assert list(events(plan)) == [f"section-{section.contribution.uid}@localhost"]
+    assert list(events(plan)) == []
 
 
 def test_the_calendar_of_a_private_plan_is_for_its_staff() -> None:

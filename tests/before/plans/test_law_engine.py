@@ -24,7 +24,6 @@ from boucle.foundation.figures.engine import figure
 TODAY = date(2027, 1, 21)
 SINCE = date(2019, 7, 7)
 A_DAY = timedelta(days=1)
-FRESH, PAST = TODAY, TODAY - A_DAY
 TEXT = BilingualText("dit", "said")
 SHORT = settings(max_examples=80)
 
@@ -35,12 +34,12 @@ def checklist(*codes: str) -> Checklist:
     return Checklist(LegalRegime("small", "BE", TEXT, [version], chapters, []), version, chapters, [])
 
 
-def whole(review_on: date | None = FRESH) -> Answer:
-    return Answer("a", "section", True, review_on)
+def whole() -> Answer:
+    return Answer("a", "section", True)
 
 
-def part(review_on: date | None = FRESH) -> Answer:
-    return Answer("a", "section", False, review_on)
+def part() -> Answer:
+    return Answer("a", "section", False)
 
 
 @pytest.mark.parametrize(
@@ -48,25 +47,20 @@ def part(review_on: date | None = FRESH) -> Answer:
     [
         ([], Verdict.MISSING),
         ([whole()], Verdict.COVERED),
-        ([whole(None)], Verdict.COVERED),
+        ([part(), whole()], Verdict.COVERED),
         ([part()], Verdict.PARTIAL),
         ([part(), part()], Verdict.PARTIAL),
-        ([whole(PAST)], Verdict.LATE),
-        ([part(PAST)], Verdict.PARTIAL),
-        ([whole(PAST), whole()], Verdict.COVERED),
-        ([part(PAST), part()], Verdict.PARTIAL),
-        ([part(), whole(PAST)], Verdict.LATE),
     ],
 )
 def test_a_point_has_the_verdict_of_its_best_answer(answers: list[Answer], verdict: Verdict) -> None:
-    assert engine.compute_verdict(answers, TODAY) == verdict
+    assert engine.compute_verdict(answers) == verdict
 
 
 def test_points_are_counted_by_verdict() -> None:
-    answers = [whole(), Answer("b", "s", False), Answer("c", "s", True, PAST), Answer("elsewhere", "s", True)]
-    found = engine.evaluate_checklist(checklist("a", "b", "c", "d", "e"), answers, TODAY)
-    assert found.counts == {"covered": 1, "partial": 1, "late": 1, "unreviewed": 0, "missing": 2}
-    assert [found.chapters[0].count(verdict) for verdict in Verdict] == [1, 1, 1, 0, 2]
+    answers = [whole(), Answer("b", "s", False), Answer("c", "s", True), Answer("elsewhere", "s", True)]
+    found = engine.evaluate_checklist(checklist("a", "b", "c", "d", "e"), answers)
+    assert found.counts == {"covered": 2, "partial": 1, "unreviewed": 0, "missing": 2}
+    assert [found.chapters[0].count(verdict) for verdict in Verdict] == [2, 1, 0, 2]
     assert [len(line.answers) for line in found.lines] == [1, 1, 1, 0, 0]
 
 
@@ -76,11 +70,10 @@ ANSWERS = st.lists(
         st.sampled_from("abcd"),
         st.just("s"),
         st.booleans(),
-        st.none() | st.dates(TODAY - 9 * A_DAY, TODAY + 9 * A_DAY),
     ),
     max_size=8,
 )
-RANK = {Verdict.MISSING: 0, Verdict.PARTIAL: 1, Verdict.LATE: 1, Verdict.COVERED: 2}
+RANK = {Verdict.MISSING: 0, Verdict.PARTIAL: 1, Verdict.COVERED: 2}
 
 
 @SHORT
@@ -90,8 +83,8 @@ def test_each_point_has_one_verdict_and_one_more_answer_never_uncovers_it(
 ) -> None:
     points = checklist("a", "b", "c")
     before, after = (
-        engine.evaluate_checklist(points, some, TODAY),
-        engine.evaluate_checklist(points, some + more, TODAY),
+        engine.evaluate_checklist(points, some),
+        engine.evaluate_checklist(points, some + more),
     )
     assert sum(before.counts.values()) == 3
     for old, new in zip(before.lines, after.lines, strict=True):
@@ -102,9 +95,9 @@ def test_each_point_has_one_verdict_and_one_more_answer_never_uncovers_it(
 @given(ANSWERS)
 def test_the_order_of_answers_does_not_matter(answers: list[Answer]) -> None:
     points = checklist("a", "b", "c")
-    turned = engine.evaluate_checklist(points, answers[::-1], TODAY)
+    turned = engine.evaluate_checklist(points, answers[::-1])
     assert [line.verdict for line in turned.lines] == [
-        line.verdict for line in engine.evaluate_checklist(points, answers, TODAY).lines
+        line.verdict for line in engine.evaluate_checklist(points, answers).lines
     ]
 
 
@@ -130,11 +123,11 @@ def test_a_duty_is_done_only_while_a_confirmed_date_is_valid(facts, is_done, is_
     asked = Checklist(made.regime, made.version, [Chapter("one", TEXT, [point])], [clock()])
     [duty] = engine.evaluate_duties(asked, [DatedMilestone(*each) for each in facts], TODAY)
     assert (duty.is_done, duty.is_due_again) == (is_done, is_due_again)
-    assert not engine.evaluate_checklist(asked, [whole()], TODAY).lines
+    assert not engine.evaluate_checklist(asked, [whole()]).lines
 
 
 def test_an_empty_section_answers_nothing() -> None:
-    assert engine.compute_verdict([Answer("a", "section", True, FRESH, is_empty=True)], TODAY) == Verdict.MISSING
+    assert engine.compute_verdict([Answer("a", "section", True, is_empty=True)]) == Verdict.MISSING
 
 
 def adopted(on: date) -> DatedMilestone:
@@ -240,12 +233,12 @@ def test_months_keep_the_day_or_take_the_last_one(day: date, months: int) -> Non
 
 
 def test_each_point_has_its_square_and_eleven_need_a_second_line() -> None:
-    verdicts = [Verdict.COVERED] * 8 + [Verdict.PARTIAL, Verdict.LATE, Verdict.MISSING]
+    verdicts = [Verdict.COVERED] * 8 + [Verdict.PARTIAL, Verdict.UNREVIEWED, Verdict.MISSING]
     image = WaffleChart(
         [WaffleRow("Contacts", "8 of 11", verdicts), WaffleRow("Risks", "0 of 0", [])], dict.fromkeys(Verdict, "w")
     )
     drawn = ElementTree.fromstring(figure.render_svg("k", image, "title", "description"))
-    assert [len(drawn.findall(f"./{tag}")) for tag in ("rect", "line", "svg", "text")] == [8 + 2 + 1 + 1, 1, 1, 4]
+    assert [len(drawn.findall(f"./{tag}")) for tag in ("rect", "line", "svg", "text")] == [8 + 2 + 1 + 1, 1, 0, 4]
     assert max(float(rect.get("y", 0)) + 12 for rect in drawn.findall("./rect")) <= image.height
     assert len(image.legend) == 5
 

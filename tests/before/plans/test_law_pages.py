@@ -72,11 +72,11 @@ def test_everybody_reads_what_an_open_plan_covers(plan: Plan) -> None:
     )
     late(plan_law_factories.tagged(plans_factories.section(plan, title="Risques inventés"), "risks-overview"))
     page = read(plan)
-    assert "2 points sur 31 sont couverts, dont 1 à revoir, 1 en partie, 28 manquants" in page
+    assert "2 points sur 31 sont couverts, 1 en partie, 28 manquants" in page
     assert "Annuaire inventé" in page and "Contacts des services de terrain" in page
-    assert "1 sur 9, 1 en partie, 7 manquants" in page and "1 sur 4, dont 1 à revoir, 3 manquants" in page
+    assert "1 sur 9, 1 en partie, 7 manquants" in page and "1 sur 4, 3 manquants" in page
     english = read(plan, language="en")
-    assert "2 of 31 points are covered, 1 of them to review, 1 in part, 28 missing" in english
+    assert "2 of 31 points are covered, 1 in part, 28 missing" in english
     assert "Contacts of the services in the field" in english
 
 
@@ -86,10 +86,10 @@ def test_a_plan_without_a_checklist_shows_a_notice() -> None:
     assert "csrfmiddlewaretoken" not in page
 
 
-def test_points_are_narrowed_to_those_that_are_missing_or_late(plan: Plan) -> None:
+def test_points_are_narrowed_to_those_that_are_missing_or_covered(plan: Plan) -> None:
     plan_law_factories.tagged(plans_factories.section(plan), "contacts-operational")
     late(plan_law_factories.tagged(plans_factories.section(plan, title="Risques inventés"), "risks-overview"))
-    missing, due = read(plan, query="?show=missing"), read(plan, query="?show=late")
+    missing, due = read(plan, query="?show=missing"), read(plan, query="?show=covered")
     assert "Contacts des services de terrain" not in missing and "Aperçu des risques" not in missing
     assert "Contacts des autorités concernées" in missing
     assert "Aperçu des risques" in due and "Contacts des autorités concernées" not in due

@@ -119,53 +119,13 @@ def test_an_installation_in_english_writes_in_english(moment: datetime, post: Sm
     assert mail["Subject"] == "One deadline in your plans"
     text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # an email has a text
     assert f"Check the contacts twice a year ({plan.name}): in 39 days." in text
-    assert "You coordinate these plans or own these sections." in text
+    assert "You coordinate these plans." in text
 
 
 def past(section: Section, days: int = 3) -> Section:
     review_on = clock.today() - timedelta(days=days)
     Contribution.objects.filter(pk=section.pk).update(review_on=review_on)
     return section
-
-
-@pytest.mark.django_db
-def test_only_the_owner_of_a_section_overdue_for_review_is_notified(moment: datetime, post: SmtpHandler) -> None:
-    keeper = accounts.user("tient@bron.example")
-    plan = plans_factories.plan()
-    past(plans_factories.section(plan, title="Eau potable inventée", keeper=keeper))
-    past(plans_factories.section(plan, title="Digue inventée", keeper=keeper), days=1)
-    plans_factories.section(plan, title="À jour", keeper=keeper)
-    past(plans_factories.draft(plan, title="Brouillon", keeper=keeper))
-    assert (reminders.send_reminders(), reminders.send_reminders()) == (1, 0)
-    jobs.send_due()
-    (mail,) = post.mails
-    assert mail["To"] == keeper.email
-    text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # an email has a text
-    assert (
-        insert_no_break_spaces(f"La section « Eau potable inventée » ({plan.name}) était à revoir il y a 3 jours.")
-        in text
-    )
-    assert insert_no_break_spaces(f"La section « Digue inventée » ({plan.name}) était à revoir il y a 1 jour.") in text
-    assert "À jour" not in text and "Brouillon" not in text
-
-
-@pytest.mark.django_db
-def test_coordinators_are_notified_about_a_section_without_an_owner(moment: datetime) -> None:
-    section = past(plans_factories.section())
-    gone = accounts.user()
-    past(plans_factories.section(section.plan, keeper=gone))
-    accounts_actions.erase_account(user=gone)
-    assert reminders.send_reminders() == 1
-    email = OutgoingEmail.objects.get()
-    assert email.user == plans_factories.manager(section.plan) and len(email.context["fiches"]) == 2
-
-
-@pytest.mark.django_db
-def test_a_section_triggers_a_new_reminder_after_its_next_review(moment: datetime) -> None:
-    section = past(plans_factories.section())
-    assert reminders.send_reminders() == 1
-    past(section, days=1)
-    assert reminders.send_reminders() == 1
 
 
 @pytest.mark.django_db
@@ -210,9 +170,13 @@ def test_emails_are_deleted_with_the_plan_and_with_the_person(moment: datetime) 
 
 @pytest.mark.django_db
 def test_a_run_is_bounded_and_the_next_one_continues(moment: datetime, monkeypatch: pytest.MonkeyPatch) -> None:
-    plan = plans_factories.plan()
-    for _ in range(3):
-        past(plans_factories.section(plan))
+    plan = plan_due()
+    for _ in range(2):
+        plan_law_factories.fact(
+            plan_law_factories.plan_with_checklist(plans_factories.plan(plan.territory, user=plan.created_by)),
+            MilestoneType.CONTACTS,
+            VERIFIED,
+        )
     monkeypatch.setattr(reminders, "BATCH_SIZE", 2)
     assert [reminders.send_reminders(), reminders.send_reminders(), reminders.send_reminders()] == [1, 1, 0]
     assert [len(email.context["fiches"]) for email in OutgoingEmail.objects.order_by("id")] == [2, 1]
@@ -241,7 +205,7 @@ def test_two_concurrent_workers_queue_one_email() -> None:
         worker.join()
     assert len(written) == 2
     lines = [line["title"] for email in OutgoingEmail.objects.all() for line in email.context["fiches"]]
-    assert len(lines) == len(set(lines)) == 2 == Reminder.objects.count()
+    assert len(lines) == len(set(lines)) == 1 == Reminder.objects.count()
 
 
 def test_the_periodic_task_is_registered() -> None:

@@ -104,9 +104,9 @@ def test_the_management_list_shows_what_is_pending(plan: Plan) -> None:
     keeper = plan_pages.section_owner(section)
     sections_actions.revise_section(section=section, user=keeper, content={"text": plan_pages.OTHER_TEXT})
     html = plan_pages.page(coordinator(plan), f"/t/{plan.territory.slug}/plans/work/")
-    late, revision, *others = read_main(html).get("region", plan.name).names("listitem")
-    assert "1 section" in late and "Eau potable" in revision
-    assert others == ["1 note sans réponse", "1 brouillon à relire"]
+    drafts, revision, *others = read_main(html).get("region", plan.name).names("listitem")
+    assert drafts == "Relire le plan" and "Eau potable" in revision
+    assert others == ["1 note sans réponse"]
     assert f"/moderation/{section.contribution.reference}/" in html
 
 

@@ -86,12 +86,12 @@ def test_list_query_count_does_not_grow_with_plans(django_assert_num_queries: Dj
     plans.section(first)
     client = plan_pages.client_for()
     client.get(f"/t/{place.slug}/plans/")
-    with django_assert_num_queries(4):
+    with django_assert_num_queries(5):
         client.get(f"/t/{place.slug}/plans/")
     for _ in range(4):
         plans.section(plans.plan(place, user=plans.manager(first)))
     client.get(f"/t/{place.slug}/plans/")  # the layout queries alerts once after each publication
-    with django_assert_num_queries(4):
+    with django_assert_num_queries(5):
         client.get(f"/t/{place.slug}/plans/")
 
 
@@ -105,10 +105,10 @@ def test_the_plan_summarises_its_figures_in_a_sentence(plan: Plan) -> None:
     plans.draft(plan, title="Foyers sous appareil")
     water = plans.section(plan, title="Eau potable", parent=late)
     html = plan_pages.page(plan_pages.client_for(), f"/plans/{plan.slug}/")
-    assert "4 sections. 2 à jour, 1 à revoir bientôt, 1 à revoir." in html
+    assert "4 sections. Toutes sont à jour." in html
     sections_actions.revise_section(section=water, user=plans.manager(plan), content={"text": plan_pages.OTHER_TEXT})
     staff = plan_pages.page(plan_pages.client_for(plan_pages.staff(plan)), f"/plans/{plan.slug}/")
-    assert "5 sections. 2 à jour, 1 à revoir bientôt, 1 à revoir, 1 brouillon." in staff
+    assert "5 sections. 4 à jour, 1 brouillon." in staff
     assert "La section 1.1 a changé le" in staff
 
 
@@ -277,13 +277,13 @@ def test_section_page_query_count_does_not_grow_with_the_plan(
     plan_pages.note(section)
     client = plan_pages.client_for()
     client.get(section_url(section))
-    with django_assert_num_queries(18):  # one query for related content
+    with django_assert_num_queries(16):  # one query for related content
         client.get(section_url(section))
     for _ in range(5):
         plans.section(plan, parent=section)
         plan_pages.note(section)
     client.get(section_url(section))  # the layout queries alerts once after each publication
-    with django_assert_num_queries(18):
+    with django_assert_num_queries(16):
         client.get(section_url(section))
 
 

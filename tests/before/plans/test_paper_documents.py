@@ -4,7 +4,6 @@ import re
 from typing import Any
 
 import pytest
-from django.template.loader import render_to_string
 from django.test import Client
 from django.utils import translation
 from pytest_django import DjangoAssertNumQueries
@@ -13,7 +12,7 @@ from boucle.before.plans.models import Card, Plan, Section
 from boucle.before.plans.printing import content as printing_content
 from boucle.before.plans.printing import documents, packs
 from boucle.before.plans.sections import actions as sections_actions
-from boucle.before.town.enums import Content, Discipline
+from boucle.before.town.enums import Content
 from boucle.foundation.documents import blocks
 from boucle.foundation.documents import pdf as documents_pdf
 from boucle.foundation.lifecycle.models import ContactReading
@@ -184,20 +183,13 @@ def test_a_pack_lists_measures_in_chronological_order(plan: Plan) -> None:
     assert made is not None
     result = documents.build_pack_document(whole, made)
     first = next(part for part in result.parts if part.title == "Actions, dans l’ordre").blocks[0]
-    assert isinstance(first, blocks.Table) and first.caption
+    assert isinstance(first, blocks.Table) and first.rows[0][0]
     assert [row[1] for row in first.rows] == [
         "Amener et essayer le groupe n° 2",
         "Citerne à la maison de repos\nDix mètres cubes, raccord DN 45.",
     ]
     assert [row.entry.function for row in made.people] == ["Chef des travaux"]  # type: ignore[attr-defined]  # people
     assert [card.title for card in made.cards] == ["Ouvrir la salle"]
-
-
-def test_communication_roles_get_every_message(plan: Plan) -> None:
-    made = packs.build_pack(printing_content.load_plan_content(plan, is_staff=True), "d5")
-    assert made is not None
-    assert made.role == str(Discipline.D5.label)
-    assert [row.entry.title for row in made.messages] == ["La veille"]  # type: ignore[attr-defined]  # messages
 
 
 def test_a_role_written_in_two_ways_has_one_pack(plan: Plan) -> None:
@@ -210,8 +202,11 @@ def test_a_role_written_in_two_ways_has_one_pack(plan: Plan) -> None:
         "Logistique",
         "Réserve citoyenne",
     ]
-    assert printing_content.list_roles(plan, is_staff=False) == ["Communication", "Logistique", "Réserve citoyenne"]
-    assert printing_content.list_roles(plan, section, is_staff=False) == ["LOGISTIQUE"]
+    assert printing_content.load_plan_content(plan, is_staff=False).roles == [
+        "Communication",
+        "Logistique",
+        "Réserve citoyenne",
+    ]
 
 
 def test_document_labels_are_in_the_language_of_the_reader(plan: Plan) -> None:
@@ -235,7 +230,7 @@ def test_the_full_plan_includes_its_legal_coverage(plan: Plan) -> None:
 
 def test_a_plan_without_sections_can_be_typeset(client: Client) -> None:
     plan = plans.plan()
-    assert pages(client.get(f"/plans/{plan.slug}/plan.pdf").content) == 2
+    assert pages(client.get(f"/plans/{plan.slug}/plan.pdf").content) == 3
     client.force_login(plans.manager(plan))
     assert client.get(f"/plans/{plan.slug}/staff/directory.pdf").status_code == 404
 
@@ -251,30 +246,10 @@ def test_the_form_of_a_debrief_is_for_those_who_took_part(client: Client, plan: 
 
 
 def test_the_documents_page_lists_every_document_and_each_opens(client: Client, plan: Plan) -> None:
-    for user, fewest in ((None, 12), (plans.manager(plan), 26)):
+    for user, count in ((None, 4), (plans.manager(plan), 7)):
         if user is not None:
             client.force_login(user)
         shown = client.get(f"/plans/{plan.slug}/paper/").content.decode()
         found: list[Any] = re.findall(r'href="([^"]+\.pdf[^"]*)"', shown)
-        assert len(found) >= fewest
+        assert len(found) == count
         assert {client.get(address.replace("&amp;", "&")).status_code for address in found} == {200}
-
-
-@pytest.mark.parametrize("is_staff", [False, True])
-def test_a_page_of_the_plan_offers_its_documents_in_two_queries(
-    client: Client, plan: Plan, is_staff: bool, django_assert_num_queries: DjangoAssertNumQueries
-) -> None:
-    section = get_section(plan, Content.CARDS)
-    with django_assert_num_queries(2):
-        shown = render_to_string("plans/paper/documents.html", {"plan": plan, "section": section, "is_staff": is_staff})
-    assert "Dossier du rôle Logistique" in shown and "Dossier du rôle Communication" not in shown
-    assert ("Pour la cellule" in shown or "pour la cellule de crise" in shown) is is_staff
-    assert (f"/plans/{plan.slug}/staff/plan.pdf" in shown) is is_staff
-    client.force_login(plans.manager(plan))
-    for address in re.findall(r'href="([^"]+)"', shown):
-        assert client.get(address.replace("&amp;", "&")).status_code == 200
-
-
-def test_a_plan_in_preparation_offers_nothing_to_the_public() -> None:
-    plan = plans.plan(is_open=False)
-    assert render_to_string("plans/paper/documents.html", {"plan": plan, "is_staff": False}).strip() == ""

@@ -6,11 +6,10 @@ import pypdf
 import pytest
 from PIL import Image
 
-from boucle.before.plans import actions, blanks
-from boucle.before.plans.models import Plan
-from boucle.before.plans.printing import content, leaflet, parts
+from boucle.before.plans.leaflet.content import build_content
+from boucle.before.plans.leaflet.queries import get_leaflet
+from boucle.before.plans.printing import content, parts
 from boucle.before.plans.sections import actions as sections_actions
-from boucle.before.plans.sections.command_posts import find_command_posts
 from boucle.before.town.models import Refuge, Risk
 from boucle.foundation.core import clock
 from boucle.foundation.server.models import StoredSetting
@@ -55,25 +54,20 @@ def test_a_pack_opens_with_the_logo_where_to_go_what_to_do_and_whom_to_call(pcs,
     settings.BOUCLE = settings.BOUCLE | {"LOGO": "a"}
     first = download(pcs, "role.pdf?role=Maire")[0]
     assert len(first.images) == 1
-    assert all(each in first.extract_text() for each in ("Salle du conseil", "Rejoindre", "Préfecture", "Responsable"))
+    assert all(each in first.extract_text() for each in ("Salle du conseil", "Rejoindre", "Responsable"))
 
 
 def test_the_dicrim_is_a_leaflet_with_the_towns_own_advice_and_nothing_private(pcs, client):
-    dicrim = Plan.objects.get(regimes__code="dicrim")
-    advice = dicrim.sections.get(contribution__title__contains="réflexes").contribution
-    type(advice).objects.filter(pk=advice.pk).update(text="**Inondation.** Montez au fort. Restez-y.")
+    staff, url = plan_pages.client_for(pcs.created_by), f"/t/{pcs.territory.slug}/leaflet/"
+    own = {"text": "**Inondation.** Montez au fort. Restez-y."}
+    staff.post(f"{url}change/", own)
     Refuge.objects.update(is_open=False)
-    text = " ".join(pages := read(dicrim, "plan.pdf"))
-    assert len(pages) == 2 and text.count("Montez au fort") == 1 and "sirène" in text and "pas encore" in text
+    text = " ".join(pages := read(pcs, "leaflet.pdf"))
+    assert len(pages) == 2 and text.count("Montez au fort") == 1 and "sirène" in text
     assert not any(each in text for each in ("Gymnase", "Révision", "couvert,", "Anne Roy"))
-    actions.open_to_public(plan=dicrim, user=dicrim.created_by)
-    assert "Montez au fort" not in client.get(f"/plans/{dicrim.slug}/").text
-    for section in dicrim.sections.all():
-        text = blanks.strip_blanks(section.contribution.text)
-        sections_actions.revise_section(section=section, user=dicrim.created_by, content={"text": text})
-        sections_actions.publish_section(section=section, user=dicrim.created_by)
-    panel = read_main(client.get(f"/plans/{dicrim.slug}/")).get("region", "Séisme")
-    assert "Éloignez-vous des bâtiments." in panel.names("listitem")
+    assert {client.get(url + each).status_code for each in ("", "leaflet.pdf", "map.svg")} == {404}
+    staff.post(f"{url}change/", own | {"is_public": "on"})
+    assert "Éloignez-vous des bâtiments." in read_main(client.get(url)).get("region", "Séisme").names("listitem")
 
 
 def test_a_belgian_leaflet_has_no_siren_and_none_of_the_plans_text(pgui):
@@ -81,15 +75,12 @@ def test_a_belgian_leaflet_has_no_siren_and_none_of_the_plans_text(pgui):
     assert "BE-Alert" in text and "Gymnase" in text and "sirène" not in text and "Salle du conseil" not in text
 
 
-@pytest.mark.parametrize("line", ["- **Lieu de réunion** : Mairie", "**Poste de commandement :** Mairie"])
-def test_the_command_post_is_read_in_the_text(line):
-    assert [each.place for each in find_command_posts([line, "Lieu de repli: École"])] == ["Mairie", "École"]
-
-
-def test_without_a_dicrim_the_leaflet_gives_the_plans_instructions_to_residents(pgui):
+def test_the_leaflet_gives_the_plans_approved_instructions_to_residents(pgui):
     flood = pgui.sections.get(hazard="flood").contribution
     text = "**Déclenchement.** Cote secrète.\n\n**Consignes à la population.** Évacuez le quai."
     type(flood).objects.filter(pk=flood.pk).update(text=text)
+    assert "Évacuez le quai" not in repr(build_content(get_leaflet(pgui.territory)))
+    pgui.sections.update(reviewed_on=clock.today())
     printed = " ".join(read(pgui, "leaflet.pdf"))
     assert "Évacuez le quai" in printed and "secrète" not in printed
 
@@ -97,7 +88,7 @@ def test_without_a_dicrim_the_leaflet_gives_the_plans_instructions_to_residents(
 def test_the_print_page_leads_to_the_one_leaflet_and_warns_of_local_qr_codes(pcs, settings):
     client, url = plan_pages.client_for(pcs.created_by), f"/plans/{pcs.slug}/paper/"
     page = client.get(url).text
-    assert "DICRIM" in page and "leaflet.pdf" not in page and "QR codes ne" in page
+    assert "DICRIM" in page and page.count("leaflet.pdf") == 1 and "QR codes ne" in page
     settings.ORIGIN = "https://boucle.example"
     assert "QR codes ne" not in client.get(url).text
 
@@ -112,7 +103,7 @@ def test_a_printed_list_repeats_neither_the_commune_nor_its_rows_names(pcs):
 
 
 def test_official_risks_come_first_and_the_home_page_drops_none(pcs):
-    assert leaflet.build_leaflet(content.load_plan_content(pcs, is_staff=True)).panels[0].title == "Séisme"
+    assert build_content(get_leaflet(pcs.territory)).panels[0].title == "Séisme"
     sections_actions.open_plan_with_sections(
         plan=pcs, user=pcs.created_by, sections=[pcs.sections.get(content="risks")]
     )

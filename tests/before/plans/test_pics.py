@@ -22,7 +22,7 @@ from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Content
 from boucle.before.town.exposure.census import Census
-from boucle.before.town.models import Entry, Means, Refuge, Risk
+from boucle.before.town.models import Entry, Finding, Means, Refuge, Risk
 from boucle.before.town.records.actions import editing
 from boucle.before.town.records.sets import TownEntries
 from boucle.during.crisis.zones.impact import Impact
@@ -253,3 +253,43 @@ def test_a_shelter_is_offered_from_its_form_or_a_file(site: Hosting) -> None:
     run_import(plan_entries.section(Content.REFUGES, plans.plan(place, user=site.collonges.lead)), cells)
     offered = dict(Refuge.objects.filter(town=place).values_list("name", "is_offered"))
     assert offered == {"Salle A": True, "Salle B": True, "Salle C": False, "Salle D": False}
+
+
+@pytest.mark.parametrize("access", [GroupAccess.FIGURES, GroupAccess.NAMES])
+def test_the_group_calls_each_sitting_mayor_and_not_a_member_without_a_role(site, pics, access) -> None:
+    set_access(site.bron, access)
+    set_access(site.limonest, GroupAccess.NONE)
+    for town in (site.bron, site.limonest):
+        mayor = ContactDetails(name="Isabelle Cros", phone="06 39 98 44 44", email="cros@exemple.fr")
+        record(town, Content.DIRECTORY, mayor, function="Maire", rank=1)
+    record(site.bron, Content.DIRECTORY, KEYHOLDER, function="Maire de Lyon")
+    activation = plan_active.activation(pics.scenarios.get(hazard="flood"), nature=Nature.REAL)
+    called = activation.recipients.get(function__startswith="Maire")
+    assert (called.function, bool(called.called_at), called.email.context["meeting_place"]) == (
+        "Maire, Bron",
+        True,
+        "Siège",
+    )
+    assert activation.recipients.get(user=site.bron.lead).call_at is None
+    assert activation.recipients.get(user=site.collonges.lead).called_at, "it has no call order"
+    assert "Siège" in Client().get(called.email.once["answer_path"]).text
+    board = client_for(site.group.lead).get(reverse("plans:board", args=[activation.pk])).text
+    assert ("Isabelle Cros" in board) == (access == GroupAccess.NAMES)
+
+
+def test_the_group_and_its_communes_read_each_others_duty_lines(site, pics) -> None:
+    record(site.bron, Content.DIRECTORY, function="Mairie", public_phone="04 65 71 00 31")
+    record(site.bron, Content.DIRECTORY, KEYHOLDER, function="Astreinte", public_phone="04 65 71 00 32")
+    for kind, phone in (("town_hall", "04 65 71 00 33"), ("prefecture", "04 65 71 00 34")):
+        Finding.objects.create(
+            town=site.limonest.place, dataset="services", key=kind, kind=kind, facts={"name": kind, "phone": phone}
+        )
+    printed = read_docx(client_for(site.group.lead), pics)
+    assert find_leaks(printed, ("71 00 31", "71 00 32", "71 00 33", "71 00 34", *VILLAGE_SECRETS)) == [
+        "71 00 32",
+        "71 00 33",
+        "71 00 34",
+    ]
+    client, slug = client_for(site.bron.lead), site.bron.place.slug
+    assert "tel:0465710000" in client.get(reverse("town:list", args=[slug, "directory"])).text
+    assert "neighbours-public_phone" not in client.get(f"/t/{slug}/plans/interview/?step=contacts").text

@@ -14,9 +14,10 @@ from django.test.utils import CaptureQueriesContext
 from boucle.before.plans import actions, blanks
 from boucle.before.plans.activation import instructions
 from boucle.before.plans.entries.sets import SectionEntries
-from boucle.before.plans.law import coverage
-from boucle.before.plans.models import AdoptedCopy, Message, Plan, Section
-from boucle.before.plans.printing import content, documents, leaflet, packs
+from boucle.before.plans.leaflet.content import build_content
+from boucle.before.plans.leaflet.queries import get_leaflet
+from boucle.before.plans.models import AdoptedCopy, Message, Plan
+from boucle.before.plans.printing import content, documents, packs
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.town.models import Means, Person, Stake
 from boucle.before.town.records.actions import editing
@@ -90,16 +91,15 @@ def read_section_line(plan: Plan, title: str) -> str:
 
 
 def test_each_section_says_what_it_holds_and_lacks(pcs: Plan) -> None:
-    gaps = "5 rôles sans suppléant · 20 contacts"
-    assert read_section_line(pcs, "Annuaire de crise").endswith(f"11 contacts sans numéro · {gaps}")
+    gaps = "5 rôles sans suppléant · 9 contacts"
+    assert read_section_line(pcs, "Annuaire de crise").endswith(f"6 contacts sans numéro · {gaps}")
     with clock.freeze(clock.now() + timedelta(days=370)):
-        assert "9 numéros à confirmer" in read_section_line(pcs, "Annuaire de crise")
+        assert "3 numéros à confirmer" in read_section_line(pcs, "Annuaire de crise")
     Person.objects.update(checked_on=clock.today())
-    Person.objects.filter(public_phone="112").update(checked_on=clock.today() - timedelta(days=367))
+    Person.objects.filter(function__startswith="Préfecture").update(checked_on=clock.today() - timedelta(days=367))
     assert read_section_line(pcs, "Annuaire de crise").endswith(f"1 numéro à confirmer · {gaps}")
     sections_actions.approve_section(section=pcs.sections.get(content="means"), user=pcs.created_by)
     assert read_section_line(pcs, "Moyens matériels") == "1 moyen"
-    assert "8 sous-sections à relire" in read_section_line(pcs, "Conduite à tenir par risque")
 
 
 def test_the_plan_page_makes_no_more_queries_as_the_plan_grows(pcs: Plan) -> None:
@@ -165,22 +165,10 @@ def test_adopting_freezes_a_copy_without_personal_data_for_staff_only(pcs: Plan)
     assert plan_pages.client_for(accounts.stranger()).get(f"/plans/{pcs.slug}/{path}").status_code == 403
 
 
-def test_the_legal_score_stays_when_a_review_is_due(pcs: Plan) -> None:
-    pcs.sections.update(reviewed_on=clock.today())
-    covered = coverage.list_coverage(pcs)[0].covered_count
-    with clock.freeze(clock.now() + timedelta(days=395)):
-        later = coverage.list_coverage(pcs)[0]
-    assert later.covered_count == later.late_count == covered > 10
-    assert later.figure is not None and f"dont {covered} à revoir" in later.figure.headline
-
-
 def test_a_pack_lists_the_services_and_sites_of_its_role(pcs: Plan) -> None:
     logistics = build_pack(pcs, "Logistique")
     assert [str(row.entry) for row in logistics.services] == [
         "Centre d’incendie et de secours",
-        "Brigade de gendarmerie ou commissariat",
-        "Service des eaux (urgences)",
-        "Réseau électrique (dépannage)",
     ]
     assert logistics.sites == []
     for path in ("staff/role.pdf?role=Information", "staff/directory.pdf"):
@@ -194,7 +182,7 @@ def test_a_pack_lists_the_services_and_sites_of_its_role(pcs: Plan) -> None:
 def test_a_role_unknown_to_the_model_gets_every_service_and_site(pcs: Plan) -> None:
     pcs.sections.get(hazard="flood").measures.create(title="Faire une ronde", role="Garde champêtre")
     pack = build_pack(pcs, "Garde champêtre")
-    assert (len(pack.services), [str(row.entry) for row in pack.sites]) == (7, list(SITES))
+    assert (len(pack.services), [str(row.entry) for row in pack.sites]) == (2, list(SITES))
 
 
 def test_a_belgian_mayor_first_calls_the_rescue_zone_and_does_not_begin_by_ending_the_crisis(pgui: Plan) -> None:
@@ -228,7 +216,7 @@ def test_every_risk_has_its_scenario_alert_and_advice(pcs: Plan) -> None:
     assert Message.objects.filter(hazard__in=["nuclear", "dam", "transport"]).count() == 3
     assert "Économisez l'eau" in Message.objects.get(hazard="drought").text
     assert Message.objects.get(text__contains="robinet").title == "Coupure d’eau potable"
-    panels = leaflet.build_leaflet(content.load_plan_content(pcs, is_staff=True)).panels
+    panels = build_content(get_leaflet(pcs.territory)).panels
     first_steps = {panel.title: panel.steps[0].source for panel in panels}
     assert first_steps["Radon"].startswith("Aérez") and "restrictions" in first_steps["Sécheresse"]
 
@@ -243,27 +231,21 @@ def test_a_water_cut_still_tells_residents_to_use_bottled_water(pcs: Plan, hazar
 def test_a_text_with_blanks_cannot_be_published(pcs: Plan) -> None:
     user = pcs.created_by
     actions.open_to_public(plan=pcs, user=user)
+    unfinished = sections_actions.add_section(plan=pcs, user=user, title="Repli", text="Lieu : [à compléter]")
     with pytest.raises(NotAllowedError, match="à compléter"):
-        sections_actions.publish_section(
-            section=pcs.sections.get(contribution__text__contains="Lieu de repli"), user=user
-        )
+        sections_actions.publish_section(section=unfinished, user=user)
     section = sections_actions.publish_section(section=pcs.sections.get(content="means"), user=user)
     with pytest.raises(NotAllowedError, match="à compléter"):
         sections_actions.revise_section(section=section, user=user, content={"text": "Stock : [à compléter]"})
 
 
 def test_blanks_published_by_an_earlier_release_are_hidden_from_residents(pcs: Plan, client: Client) -> None:
-    dicrim = Plan.objects.get(regimes__code="dicrim")
-    actions.open_to_public(plan=dicrim, user=dicrim.created_by)
-    section = Section.objects.get(plan=dicrim, content="refuges")
-    text = section.contribution.text
-    Contribution.objects.filter(pk=section.pk).update(text="")
-    sections_actions.publish_section(section=sections_actions.reload_section(section), user=dicrim.created_by)
-    Contribution.objects.filter(pk=section.pk).update(text=text)
+    section = pcs.sections.get(content="refuges")
+    sections_actions.open_plan_with_sections(plan=pcs, user=pcs.created_by, sections=[section])
+    Contribution.objects.filter(pk=section.pk).update(text="Ouvrir la salle.\n\nClés : [à compléter]")
     own = f"/s/{section.contribution.reference}/"
-    pages = [client.get(path).text for path in (f"/plans/{dicrim.slug}/", own)]
-    pages += [" ".join(read_pdf(client.get(path))) for path in (f"/plans/{dicrim.slug}/plan.pdf", f"{own}sheet.pdf")]
-    assert [("organise l’alerte" in page, "[à compléter" in page) for page in pages] == [(True, False)] * 4
+    pages = [client.get(own).text, " ".join(read_pdf(client.get(f"{own}sheet.pdf")))]
+    assert [("Ouvrir la salle" in page, "[à compléter" in page) for page in pages] == [(True, False)] * 2
 
 
 @pytest.mark.parametrize(
@@ -279,5 +261,5 @@ def test_a_blank_takes_its_label_with_it_but_no_sentence(text: str, public: str)
 
 
 def test_the_dicrim_has_numbers_a_kit_and_a_household_plan(pcs: Plan) -> None:
-    front, back = read_pdf(get(Plan.objects.get(regimes__code="dicrim"), "staff/plan.pdf"))
+    front, back = read_pdf(get(pcs, "staff/leaflet.pdf"))
     assert "SAMU" in front and "Six litres d’eau" in back and "Point de rendez-vous" in back

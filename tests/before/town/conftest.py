@@ -6,6 +6,8 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from boucle.before.plans.leaflet.content import build_content
+from boucle.before.plans.leaflet.queries import get_leaflet
 from boucle.before.plans.models import Plan
 from boucle.before.town.models import Holder, Person
 from boucle.foundation.accounts.models import User
@@ -15,26 +17,20 @@ from tests.factories import accounts, contributions
 
 ANSWERS = {
     "risks": {"hazards": ["flood"]},
-    "team": {
-        "person1_name": "Odile Ferrand",
-        "person1_phone": "06 39 98 00 01",
-        "person2_name": "Inès Morel",
-        "person2_phone": "06 39 98 00 02",
-        "person2_email": "ines@exemple.fr",
-        "person3_name": "Paul Gache",
-        "person3_phone": "04 65 71 00 03",
-    },
     "roles": {
-        "director": "person1",
-        "coordinator": "person3",
-        "secretary": "person2",
-        "information": "person2",
-        "logistics": "person3",
-        "care": "person2",
+        "director-contact_name": "Odile Ferrand",
+        "director-contact_phone": "06 39 98 00 01",
+        "coordinator-contact_name": "Paul Gache",
+        "coordinator-contact_phone": "04 65 71 00 03",
+        "secretary-contact_name": "Inès Morel",
+        "information-contact_name": "Inès Morel",
+        "information-contact_phone": "06 39 98 00 02",
+        "information-contact_email": "ines@exemple.fr",
+        "care-contact_name": "Inès Morel",
     },
-    "places": {"meeting": "Mairie", "shelter1_name": "Salle des fêtes", "shelter1_address": "2 rue Haute"},
-    "equipment": {"channels": ["door"], "stock0": "1"},
-    "contacts": {"site1_name": "Camping de la Plage", "site1_variety": "camp", "site1_phone": "04 65 71 00 09"},
+    "places": {"post-name": "Mairie", "shelter1-name": "Salle des fêtes", "shelter1-address": "2 rue Haute"},
+    "equipment": {"channels": ["door"], "stock0-quantity": "1"},
+    "contacts": {"site1-name": "Camping de la Plage", "site1-variety": "camp", "site1-contact_phone": "04 65 71 00 09"},
 }
 
 
@@ -49,23 +45,34 @@ class Village:
         return Plan.objects.get(territory=self.place, regimes__code="pcs")
 
     @property
-    def dicrim(self) -> Plan:
-        return Plan.objects.get(territory=self.place, regimes__code="dicrim")
+    def leaflet(self):
+        return build_content(get_leaflet(self.place))
 
     def url(self, name, *args) -> str:
         return reverse(f"town:{name}", args=[self.place.slug, *args])
 
+    def fill(self, url, **changes):
+        """Return the values that a form's page shows, except for `changes`."""
+        form = self.client.get(url).context["form"]
+        fields = [
+            *form,
+            *(field for rows in getattr(form, "lists", {}).values() for row in rows for field in row.fields),
+        ]
+        shown = {field.html_name: "" if field.value() is None else field.value() for field in fields}
+        return {name: value for name, value in (shown | changes).items() if value not in (None, False)} | {
+            "has_rows": "1"
+        }
+
     def submit(self, url, **changes):
-        """Send a form with the values that its page shows, except for `changes`."""
-        shown = {field.name: field.value() for field in self.client.get(url).context["form"]}
-        data = {name: value for name, value in (shown | changes).items() if value not in (None, False)}
-        return self.client.post(url, data)
+        return self.client.post(url, self.fill(url, **changes))
+
+    def step(self, name) -> str:
+        return reverse("plans:interview", args=[self.place.slug], query={"step": name})
 
     def answer(self, answers) -> None:
         for step in ANSWERS:
-            url = f"{reverse('plans:interview', args=[self.place.slug])}?step={step}"
-            response = self.submit(url, **answers.get(step, {}))
-            assert response.status_code == 302, response.context["form"].errors
+            response = self.submit(self.step(step), **answers.get(step, {}))
+            assert response.status_code == 302, [row.form.errors for row in response.context["form"].rows]
 
     def edit(self, content, record, **changes):
         return self.submit(self.url("edit", content, record.pk), **changes)

@@ -67,7 +67,7 @@ def test_a_member_s_new_number_replaces_the_old_one_in_their_roles(village, clie
 def test_the_plan_and_the_dicrim_show_the_same_shelters(village) -> None:
     village.edit("refuges", Refuge.objects.get(), name="Salle polyvalente")
     village.submit(village.url("add", "refuges"), name="Gymnase")
-    assert list_shelters(village.plan) == list_shelters(village.dicrim) == ["Salle polyvalente", "Gymnase"]
+    assert list_shelters(village.plan) == list(map(str, village.leaflet.shelters)) == ["Salle polyvalente", "Gymnase"]
     assert Refuge.objects.count() == 2
 
 
@@ -78,20 +78,20 @@ def test_records_need_no_plan_and_the_first_plan_lists_them(empty_village) -> No
     assert [str(each) for each in presets.select_usable_entries(Refuge, village.place)] == ["Gymnase"]
     assert [each.function for each in recipients.list_town_people(village.place)] == ["Garde"]
     village.answer(ANSWERS)
-    assert list_shelters(village.plan) == list_shelters(village.dicrim) == ["Gymnase", "Salle des fêtes"]
+    assert list_shelters(village.plan) == list(map(str, village.leaflet.shelters)) == ["Gymnase", "Salle des fêtes"]
 
 
 def test_removing_a_record_says_where_it_is_used_and_asks(village) -> None:
     hall = Refuge.objects.get()
     url = village.url("remove", "refuges", hall.pk)
     page = village.client.post(url)
-    assert village.plan.name in page.text and "DICRIM" in page.text and Refuge.objects.exists()
-    section = hall.sections.get(plan=village.dicrim)
+    assert village.plan.name in page.text and Refuge.objects.exists()
+    section = hall.sections.get(plan=village.plan)
     village.client.post(reverse("plans:entry_remove", args=[section.contribution.reference, hall.pk]), {"only": "1"})
-    assert (list_shelters(village.plan), list_shelters(village.dicrim)) == (["Salle des fêtes"], [])
+    assert (list_shelters(village.plan), village.leaflet.shelters) == ([], [hall])
     village.client.post(reverse("plans:entries_link", args=[section.contribution.reference]))
-    assert list_shelters(village.dicrim) == ["Salle des fêtes"]
-    village.client.post(url, {"uses": "2"})
+    assert list_shelters(village.plan) == ["Salle des fêtes"]
+    village.client.post(url, {"uses": "1"})
     assert not Refuge.objects.exists()
 
 
@@ -103,20 +103,23 @@ def test_reopening_the_questionnaire_without_a_change_adds_nothing(village) -> N
 
 
 def test_reopening_the_questionnaire_updates_the_plan(village) -> None:
-    before = (Plan.objects.count(), Person.objects.count())
+    before = (Plan.objects.count(), Person.objects.count() + 1)
     village.answer(
         {
             "risks": {"hazards": ["flood", "heat"]},
-            "team": {"person1_name": "Luc Roy", "person1_phone": "06 39 98 00 05"},
-            "roles": {"director": "person1"},
-            "places": {"shelter1_name": "Gymnase"},
-            "contacts": {"authority": "04 65 71 00 10"},
+            "roles": {
+                "director-contact_name": "Luc Roy",
+                "director-contact_phone": "06 39 98 00 05",
+                "director-name_change": "successor",
+            },
+            "places": {"shelter1-name": "Gymnase"},
+            "contacts": {"authority-public_phone": "04 65 71 00 10"},
         }
     )
     assert (Plan.objects.count(), Person.objects.count()) == before
     assert village.role("Maire").contact.name == "Luc Roy"
     assert village.role("Préfecture").public_phone == "04 65 71 00 10"
-    assert list_shelters(village.dicrim) == ["Salle des fêtes", "Gymnase"]
+    assert list(map(str, village.leaflet.shelters)) == ["Salle des fêtes", "Gymnase"]
     assert sorted(village.plan.scenarios.values_list("hazard", flat=True)) == ["", "flood", "heat"]
     assert Message.objects.filter(hazard="heat").count() == 1
 
@@ -126,7 +129,7 @@ def test_public_data_that_arrives_late_is_offered_and_places_are_located(village
     KnownRisk.objects.create(territory=village.place, code="13", label="Séisme", hazard="quake")
     assert [each.label for each in village.client.get(village.url("overview")).context["new_risks"]] == ["Séisme"]
     village.client.post(reverse("plans:official_risks", args=[village.place.slug]))
-    assert [each.label for each in Risk.objects.filter(section__plan=village.dicrim)] == ["Inondation", "Séisme"]
+    assert [each.label for each in Risk.objects.filter(section__plan=village.plan)] == ["Inondation", "Séisme"]
     assert village.plan.scenarios.filter(hazard="quake").exists()
 
     path, place = tmp_path / "adresses.csv", village.place
@@ -137,7 +140,8 @@ def test_public_data_that_arrives_late_is_offered_and_places_are_located(village
     addresses_actions.load_addresses(paths=[path])
     assert Refuge.objects.values_list("lat", "lon").get() == pytest.approx((45.77, 4.88))
     assert [row.record.name for row in village.client.get(village.url("overview")).context["unlocated"]] == [
-        "Camping de la Plage"
+        "Mairie",
+        "Camping de la Plage",
     ]
 
 
@@ -156,7 +160,7 @@ def test_lookalikes_stay_apart_until_somebody_decides(village) -> None:
     assert village.client.get(village.url("overview")).context["doubts"] == []
     assert list_numbers(village, INES) == ["06 39 98 00 02"] * 4
     assert len(set(list_numbers(village, "Paul Gache"))) == 2
-    assert [each.seats for each in Refuge.objects.filter(section__plan=village.dicrim)] == [80]
+    assert [each.seats for each in Refuge.objects.filter(section__plan=village.plan)] == [80]
 
 
 def test_another_commune_s_staff_see_none_of_it(village) -> None:
@@ -186,7 +190,7 @@ def test_a_successor_inherits_neither_the_details_nor_the_check_of_the_predecess
 
 
 def test_somebody_without_a_role_is_kept(village) -> None:
-    village.answer({"team": {"person1_name": "Eva Blanc", "person1_phone": "06 39 98 00 06"}})
+    village.answer({"roles": {"person1-contact_name": "Eva Blanc", "person1-contact_phone": "06 39 98 00 06"}})
     assert list_numbers(village, "Eva Blanc") == ["06 39 98 00 06"]
 
 

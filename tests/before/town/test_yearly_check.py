@@ -68,9 +68,12 @@ def test_coordinators_are_asked_for_the_check_once_it_is_due(village) -> None:
 
 def test_a_holder_corrects_their_own_details_and_the_secretary_calls_the_others(village, settings) -> None:
     settings.EMAIL_HOST = "127.0.0.1"
+    for name, phone in (("Préfecture", "04 65 71 00 10"), ("Secours", "112")):
+        village.submit(village.url("add", "directory"), function=name, public_phone=phone)
     with later(370):
+        assert [str(each) for each in queries.select_pending_records(village.place, "directory")] == ["Préfecture"]
         page = village.client.post(village.url("check"), follow=True)
-        assert len(page.context["holders"]) == 4 and "tel:0465710003" in page.text
+        assert len(page.context["holders"]) == 3 and "tel:0465710003" in page.text and "04 65 71 00 09" in page.text
         ines, visitor = village.holder("Inès Morel"), Client()
         link = build_link(ines)
         assert link in OutgoingEmail.objects.get(contact=ines.contact).once["text"]

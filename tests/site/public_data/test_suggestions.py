@@ -147,7 +147,7 @@ def test_a_plan_made_afterwards_prints_who_is_exposed_for_its_staff_only(fetched
     fetched.save()
     fetched.answer(ANSWERS | {"contacts": {}})
     staff, public = (
-        str(list(annexes.list_map_parts(content.load_plan_content(fetched.plan, is_staff=each), [])))
+        str(list(annexes.list_map_parts(content.load_plan_content(fetched.plan, is_staff=each))))
         for each in (True, False)
     )
     assert "Rue du Quai (2)" in staff and NURSERY in staff and "Rue du Quai (2)" not in public
@@ -162,7 +162,7 @@ def test_the_map_of_a_plan_made_afterwards_shows_who_is_exposed(fetched):
 def test_a_plan_made_afterwards_leaves_nothing_to_suggest(fetched):
     fetched.save()
     fetched.answer(ANSWERS | {"contacts": {}})
-    assert Person.objects.filter(public_phone="17").exists() and not fetched.lines()
+    assert not fetched.lines()
 
 
 def test_a_moved_zone_a_closed_school_and_the_new_number_of_a_named_contact_are_suggested(fetched, answers):

@@ -13,7 +13,7 @@ from boucle.before.dominos.enums import VITAL_KINDS, Kind, Vulnerability
 from boucle.before.dominos.inventory import library
 from boucle.before.dominos.models.nodes import MAX_MINUTES, Service
 from boucle.before.plans.models import Plan
-from boucle.before.town.enums import StakeType
+from boucle.before.town.enums import MEETING_PLACES, StakeType
 from boucle.before.town.models import Refuge, Stake
 from boucle.before.town.records.queries import select_records
 from boucle.foundation.core import text
@@ -78,7 +78,7 @@ class Draft:
 def list_sites(plan: Plan) -> list[Site]:
     """Return the places that may have a generator, vital ones first."""
     post = _("Municipal crisis centre") if plan.territory.country == "BE" else _("Municipal command post")
-    stakes = select_records(Stake, plan.territory)
+    stakes = select_records(Stake, plan.territory).exclude(variety__in=MEETING_PLACES)
     shelters = select_records(Refuge, plan.territory)
     # Rows about vulnerable people may name them, so they stay in the plan.
     sites = [*map(_convert_stake, stakes.exclude(variety=StakeType.VULNERABLE)), *map(_convert_shelter, shelters)]

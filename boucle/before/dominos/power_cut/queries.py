@@ -13,7 +13,6 @@ from boucle.before.dominos.models.provenance import Figure
 from boucle.before.dominos.power_cut import draft
 from boucle.before.dominos.runs import simulation
 from boucle.before.plans.models import Plan
-from boucle.before.plans.printing import leaflet
 from boucle.foundation.core import formatting
 from boucle.foundation.core import text as core_text
 from boucle.foundation.core.languages import site_language
@@ -47,7 +46,7 @@ class Result:
 
 
 def list_testable_plans(territory: Territory) -> list[Plan]:
-    return [plan for plan in territory.plans.all() if not leaflet.is_dicrim(plan)]
+    return list(territory.plans.filter(replaced_by=None))
 
 
 def find_power_cut(plan: Plan) -> PowerCut | None:

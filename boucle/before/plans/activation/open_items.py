@@ -98,8 +98,9 @@ def _describe(recipient: Recipient) -> Words:
 
 
 def _build_person(recipient: Recipient) -> Person:
-    user = None if recipient.is_partner else recipient.user
-    name = str(user or "") or (recipient.contact.name if recipient.contact else "")
+    name = str(recipient.user or "") or (recipient.contact.name if recipient.contact else "")
+    if recipient.hides_name:
+        name = ""
     who = ", ".join(dict.fromkeys(filter(None, [name, recipient.function]))) or recipient
     title = _("Call %(who)s") % {"who": who}
     title = " · ".join(filter(None, [title, recipient.reply]))

@@ -1,19 +1,21 @@
 """The people to alert when a plan is activated, and the roles that they fill."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, F, Q, QuerySet
 from django.utils import timezone
 
 from boucle.before.plans.entries.queries import select_active_sections
+from boucle.before.plans.interview import model_text
+from boucle.before.plans.interview.imported import is_role
 from boucle.before.plans.models import Measure, Plan
 from boucle.before.plans.queries import REMOVED_STATES
-from boucle.before.town.models import Person, Reserve
+from boucle.before.town.models import Holder, Person, Reserve
 from boucle.before.town.records import on_call
-from boucle.before.town.records.queries import select_records
+from boucle.before.town.records.queries import identify, select_records
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
@@ -45,6 +47,7 @@ class ListedPerson:
     entry_ids: frozenset[int] = frozenset()
     stands_in_for_id: int | None = None
     on_call: str = ""
+    account_id: int | None = None
 
     @property
     def email(self) -> str:
@@ -58,16 +61,6 @@ class ListedPerson:
 
     def is_responsible_for(self, measure: Measure) -> bool:
         return fold(measure.role) in self.names or measure.discipline in self.disciplines
-
-
-def identify(person: Contact | User | None, country: str) -> Identity:
-    return Identity(person.name, person.phone, person.email, country) if person else Identity("", "", "", country)
-
-
-def match_accounts(people: Sequence[ListedPerson], users: Sequence[User], country: str) -> dict[int, User]:
-    """Return the account of each listed person who has one, by index in `people`."""
-    pairs = identity.pair([each.identify(country) for each in people], [identify(each, country) for each in users])
-    return {index: users[other] for index, other in pairs.items()}
 
 
 def count_emails(plan: Plan, by: User) -> int:
@@ -112,6 +105,24 @@ def map_partners(plan: Plan, users: Sequence[User]) -> dict[User, Territory]:
         Q(user__in=own) | Q(user__in=owners)
     )
     return {each.user: each.territory for each in scopes.select_related("user", "territory")}
+
+
+def list_mayors(plan: Plan) -> list[Person]:
+    """Return the mayor of each commune with which the plan is shared."""
+    towns = plan.shared_with.exclude(group_access=GroupAccess.NONE)
+    roles = Person.objects.filter(town__in=towns, is_retired=False, stands_in_for=None).exclude(contact=None)
+    return [
+        role
+        for role in roles.select_related("town", "contact__holder__account")
+        if is_role(role.function, model_text.load_country(role.town)["roles"]["director"]["name"])
+    ]
+
+
+def select_bystanders(town_ids: Collection[int]) -> QuerySet[User]:
+    """Select the members who hold no role in a town that has a call order. They are told, but not called in."""
+    reachable = Person.objects.filter(town__in=town_ids, is_retired=False, rank__isnull=False, contact__phone__gt="")
+    holders = Holder.objects.filter(Holder.IS_CURRENT, town__in=town_ids).exclude(account=None)
+    return User.objects.filter(scopes__territory__in=reachable.values("town")).exclude(pk__in=holders.values("account"))
 
 
 def list_people(plan: Plan) -> list[ListedPerson]:
@@ -159,6 +170,7 @@ def _merge_people(first: ListedPerson, other: ListedPerson, country: str) -> Lis
     return replace(
         first,
         contact=kept.contact,
+        account_id=first.account_id or other.account_id,
         service_phone=joined if len(joined) <= MAX_PHONE_LENGTH else first.service_phone,
         names=first.names | other.names,
         disciplines=first.disciplines | other.disciplines,
@@ -174,7 +186,7 @@ def find_role_contacts(role: str, territory: Territory) -> list[Contact]:
 
 
 def _iter_directory_people(people: QuerySet[Person]) -> Iterator[ListedPerson]:
-    for person in people.select_related("contact"):
+    for person in people.select_related("contact").annotate(account_id=F("contact__holder__account")):
         yield ListedPerson(
             person.contact,
             person.function,
@@ -186,12 +198,13 @@ def _iter_directory_people(people: QuerySet[Person]) -> Iterator[ListedPerson]:
             entry_ids=frozenset({person.pk}),
             stands_in_for_id=person.stands_in_for_id,
             on_call=person.on_call,
+            account_id=person.account_id,
         )
 
 
 def _iter_reserve_people(reserves: QuerySet[Reserve]) -> Iterator[ListedPerson]:
     """Yield the reserve groups. A group named "Réserve communale" also fills the role "Réserve"."""
-    for reserve in reserves.select_related("contact"):
+    for reserve in reserves.select_related("contact").annotate(account_id=F("contact__holder__account")):
         words = fold(reserve.name).split(" ")
         names = frozenset(" ".join(words[:size]) for size in range(1, len(words) + 1))
-        yield ListedPerson(reserve.contact, reserve.name, names)
+        yield ListedPerson(reserve.contact, reserve.name, names, account_id=reserve.account_id)

@@ -17,7 +17,7 @@ from boucle.before.plans.entries.presets import match_public
 from boucle.before.plans.entries.queries import select_active_sections
 from boucle.before.plans.enums import Hazard
 from boucle.before.plans.models import Plan, Section
-from boucle.before.town.enums import NEVER_OPEN_STAKES, Content, StakeType
+from boucle.before.town.enums import MEETING_PLACES, NEVER_OPEN_STAKES, Content, StakeType
 from boucle.before.town.models import Means, Refuge, Risk, Stake
 from boucle.before.town.records import offers
 from boucle.before.town.records.queries import format_value
@@ -61,7 +61,7 @@ def select_records(group: Territory, content: str) -> QuerySet[Any]:
     of_communes = {"town__in": _select_commune_ids(group), "is_retired": False}
     records: dict[str, QuerySet[Any]] = {
         Content.RISKS: Risk.objects.filter(**of_communes),
-        Content.STAKES: Stake.objects.filter(**of_communes).exclude(variety__in=NEVER_OPEN_STAKES),
+        Content.STAKES: Stake.objects.filter(**of_communes).exclude(variety__in=(*NEVER_OPEN_STAKES, *MEETING_PLACES)),
         Content.MEANS: offers.select_offered_means(group),
         Content.REFUGES: offers.select_offered_refuges(group),
     }

@@ -7,7 +7,7 @@ from typing import Any, TypeVar
 from django.db.models import Case, Q, QuerySet, When
 
 from boucle.before.plans.models import Message, Section
-from boucle.before.town.models import Means, Refuge, Reserve
+from boucle.before.town.models import Means, Record, Refuge, Reserve, Risk
 from boucle.before.town.records.offers import match_offered
 from boucle.foundation.core import sms
 from boucle.foundation.lifecycle.enums import State
@@ -17,6 +17,7 @@ from boucle.foundation.territories.queries import profiles
 
 ACTIVE_STATES = (State.PROPOSED, State.RETURNED, State.PUBLISHED)
 IS_PUBLIC = Q(is_open=True, section__contribution__state=State.PUBLISHED, section__plan__opened_at__isnull=False)
+IS_IN_LEAFLET = Q(is_open=True, is_retired=False, town__leaflet__is_public=True, town__leaflet__is_limited=False)
 E = TypeVar("E", Refuge, Means, Reserve)
 
 
@@ -81,5 +82,7 @@ def select_usable_entries(model: type[E], territory: Territory) -> QuerySet[E]:
     return model.objects.filter(is_usable, is_disclosed, is_retired=False).order_by("town", "position", "id")
 
 
-def match_public(model: type[E]) -> Q:
-    return Q(pk__in=model.objects.filter(IS_PUBLIC).values("pk"))
+def match_public(model: type[Record]) -> Q:
+    """Match the records that a public plan lists, or that the town's published leaflet shows."""
+    is_shown = IS_PUBLIC | IS_IN_LEAFLET if model in (Risk, Refuge) else IS_PUBLIC
+    return Q(pk__in=model._default_manager.filter(is_shown).values("pk"))

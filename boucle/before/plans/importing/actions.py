@@ -18,7 +18,6 @@ from boucle.before.plans.importing.exported import ExportedChapter
 from boucle.before.plans.importing.preview import Preview
 from boucle.before.plans.models import Attachment, Plan, Section
 from boucle.before.plans.sections import actions as sections_actions
-from boucle.before.plans.team.actions import defer_phone_copies
 from boucle.before.town.enums import Content
 from boucle.before.town.importing import importer
 from boucle.before.town.models import Person
@@ -43,7 +42,6 @@ class ImportResult:
 
 
 @transaction.atomic
-@defer_phone_copies()
 def import_plan(
     *,
     territory: Territory,

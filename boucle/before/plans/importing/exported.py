@@ -67,7 +67,13 @@ def read_plan(blocks: Sequence[Block]) -> ExportedPlan | None:
 
 def _read_chapters(blocks: Sequence[Block], name: str) -> ExportedPlan | None:
     annexes = {_("Alert chart"), _("Organisation chart"), _("Map and hazard zones"), _("Legal requirements")}
-    annexes |= {_("Table of updates"), _("Blank log"), _("Blank shelter register")}
+    annexes |= {
+        _("Table of updates"),
+        _("Blank log"),
+        _("Blank shelter register"),
+        _("Where to go"),
+        _("Useful numbers"),
+    }
     headings = {at: each for at, each in enumerate(blocks) if isinstance(each, Paragraph) and each.level}
     chapters: list[ExportedChapter] = []
     introduction = ""

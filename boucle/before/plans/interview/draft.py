@@ -1,6 +1,6 @@
 """Combine the answers to the plan questionnaire with the country's model text into the content of a plan."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import cached_property
 from typing import Any
 
@@ -10,26 +10,21 @@ from django.utils.text import capfirst
 from boucle.before.plans.enums import Channel, Hazard
 from boucle.before.plans.interview import model_text, queries
 from boucle.before.plans.interview.imported import ImportedPlan
-from boucle.before.town.enums import Content, StakeType
-from boucle.before.town.exposure.queries import list_disasters
+from boucle.before.town.enums import Content
 from boucle.before.town.models import Risk
 from boucle.before.town.review import queries as review_queries
 from boucle.foundation.core import sms
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_language
-from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.models import Territory
 
-Row = dict[str, Any]  # an entry's fields; `contact` holds a name, a phone and an email
-MISSING = "[à compléter]"
+Row = dict[str, Any]  # an entry's fields
 MESSAGE_CHANNELS = (Channel.SMS, Channel.VOICE, Channel.WEB, Channel.DOOR, Channel.POSTER)  # by preference
 # What is not asked again once the plan's text exists.
 UNASKED: queries.Answers = {
     "risks": {"local": ""},
-    "places": {"meeting": "", "fallback": ""},
     "equipment": {"channels": []},
-    "contacts": {},
-    "support": {"duty_phone": "", "support": "", "tools": "", "competences": [], "has_reserve": False},
+    "support": {"support": "", "tools": "", "competences": [], "has_reserve": False},
 }
 LOCAL_RISKS = "**Secteurs exposés et événements passés.**"
 
@@ -42,10 +37,6 @@ class Draft:
         self.territory = territory
         self.answers = answers
         self.imported = ImportedPlan(territory, answers)
-        self.team = queries.list_team(territory, answers)
-        self.services = {
-            name: answers["contacts"].get(key, "") for key, name in self.imported.list_missing_services().items()
-        }
         self.known_risks = queries.list_known_risks(territory)
         self.model = model_text.load_model(territory)
         terms = self.model["terms"]
@@ -70,15 +61,10 @@ class Draft:
         risks = self.answers["risks"]
         references = self.model["references"]
         local = risks["local"] and f"{LOCAL_RISKS} {risks['local']}"
-        unknown_past = f"{LOCAL_RISKS} [à compléter : dates et secteurs, ou « aucun événement connu »]"
-        post = self.imported.find_section(terms["post_topic"])
         return {
-            **{key: risks.get(key) or f"[à compléter : {hint}]" for key, (_label, hint) in references.items()},
+            **{key: risks.get(key, "") for key in references},
             **model_text.build_names(self.territory),
-            "meeting_place": self.answers["places"]["meeting"] or (f"voir « {post} »" if post else MISSING),
-            "fallback_place": self.answers["places"]["fallback"] or MISSING,
             "local_risks": local,
-            "past_events": local or ("" if list_disasters(self.territory) else unknown_past),
             "channels": "\n".join(f"- {rules[code]}" for code in channels),
             "channel_names": channel_names,
         }
@@ -91,17 +77,20 @@ class Draft:
         role = self.country["roles"][key]
         return {"role": role["name"], "discipline": role.get("discipline", "")}
 
+    def list_points(self, section: dict[str, Any]) -> list[str]:
+        """Return the legal requirements that a model section covers, given what was answered."""
+        answered = [code for key, code in section.get("answered_points", {}).items() if self.answers["risks"].get(key)]
+        return [*section.get("points", ()), *answered]
+
     def list_entries(self, content: str) -> list[Row]:
-        return {
+        """The other lists show the records that the steps have saved."""
+        builders: dict[str, Callable[[], list[Row]]] = {
             Content.RISKS: self._list_risks,
-            Content.STAKES: self._list_sites,
-            Content.DIRECTORY: self._list_directory,
-            Content.MEANS: self._list_means,
-            Content.REFUGES: self._list_shelters,
             Content.CARDS: self._list_cards,
             Content.MESSAGES: self._list_alerts,
             Content.RETURN: self._list_recovery_steps,
-        }[Content(content)]()
+        }
+        return builders[content]() if content in builders else []
 
     def _list_risks(self) -> list[Row]:
         consequences = {code: hazard["consequence"] for code, hazard in self._named_hazards.items()}
@@ -132,62 +121,6 @@ class Draft:
     @cached_property
     def _risks(self) -> Sequence[Any]:
         return self.imported.list_entries(Content.RISKS)
-
-    def _list_sites(self) -> list[Row]:
-        sites = queries.list_rows(self.answers["contacts"], "site").values()
-        count = self.answers["contacts"].get("vulnerable")
-        register = {"name": "Registre des personnes vulnérables", "variety": StakeType.VULNERABLE, "is_open": False}
-        return ([register | {"people": count}] if count else []) + [
-            {name: site[name] for name in ("name", "variety", "address")}
-            | self._locate(site["address"])
-            | {"is_open": False, "contact": {"phone": site["phone"]}}
-            for site in sites
-        ]
-
-    def list_roles(self) -> dict[str, Row]:
-        """Return the roles in call order, then the mayor's deputy. `holder` is a key of `team`."""
-        holders = self.answers["roles"]
-        rows: dict[str, Row] = {
-            key: {
-                "function": role["name"],
-                "discipline": role.get("discipline", ""),
-                "rank": rank,
-                "holder": holders[key] or holders["coordinator"],
-            }
-            for rank, (key, role) in enumerate(self.country["roles"].items(), start=1)
-        }
-        if holders["deputy"]:
-            rows["deputy"] = {"function": self.country["terms"]["deputy"], "holder": holders["deputy"]}
-        return rows
-
-    def _list_directory(self) -> list[Row]:
-        known = {entry.public_phone for entry in self.imported.directory} - {""}
-        numbers = [*self.country["numbers"], *self.services.items()]
-        functions = {entry.function for entry in self.imported.directory}
-        new = [(name, phone) for name, phone in numbers if phone not in known and name not in functions]
-        return [{"function": name, "public_phone": phone} for name, phone in new]
-
-    def _list_means(self) -> list[Row]:
-        data = self.answers["equipment"]
-        own = [
-            {"name": name, "variety": means_type, "quantity": quantity}
-            for index, (name, means_type, _pattern) in enumerate(self.shared["equipment"])
-            if (quantity := data.get(f"stock{index}"))
-        ]
-        return own + [
-            {"quantity": None, "contact": {"phone": row.pop("phone", "")}} | row
-            for row in queries.list_rows(data, "means").values()
-        ]
-
-    def _list_shelters(self) -> list[Row]:
-        return [
-            row | self._locate(row["address"]) for row in queries.list_rows(self.answers["places"], "shelter").values()
-        ]
-
-    def _locate(self, address: str) -> Row:
-        """Return the address's coordinates, if the territory's address base has a single good match."""
-        point = reader.find_point(address, inside=self.territory)
-        return {"lat": point[0], "lon": point[1]} if point else {}
 
     def _list_cards(self) -> list[Row]:
         """Return the model action cards, except for roles that already have a card in the imported plan."""
@@ -232,7 +165,7 @@ class GroupDraft(Draft):
     def _build_terms(self, terms: dict[str, str]) -> dict[str, str]:
         answers = self.answers["support"]
         return super()._build_terms(terms) | {
-            **{key: answers[key] for key in ("duty_phone", "support", "tools")},
+            **{key: answers[key] for key in ("support", "tools")},
             "reserve": terms["has_reserve" if answers["has_reserve"] else "no_reserve"],
             "local_risks": self.answers["risks"]["local"],
         }

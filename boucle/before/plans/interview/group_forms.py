@@ -11,7 +11,8 @@ from boucle.before.plans.enums import Hazard
 from boucle.before.plans.interview import forms as commune_forms
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.interview.forms import StepForm
-from boucle.foundation.core.fields import PhoneField, TextField, textarea
+from boucle.before.town.records.numbers import is_duty_line
+from boucle.foundation.core.fields import TextField, textarea
 from boucle.foundation.territories.models import Territory
 
 USUAL_HAZARDS = (Hazard.STORM, Hazard.SHEDDING)
@@ -66,9 +67,6 @@ class SupportForm(StepForm):
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
         fields: dict[str, forms.Field] = {
-            "duty_phone": PhoneField(
-                label=_("Number that mayors call for support"), help_text=_("A duty line, not a private number.")
-            ),
             "support": _build_text(_("Other rules for support"), _("Agreements, costs, insurance.")),
             "competences": forms.MultipleChoiceField(
                 label=_("Services that must keep running"),
@@ -79,17 +77,20 @@ class SupportForm(StepForm):
             "tools": _build_text(_("Other tools for the communes"), _("Gauges, automatic calls, radios, training.")),
             "has_reserve": forms.BooleanField(label=_("There is an intermunicipal reserve"), required=False),
         }
-        self.add_group("", fields)
+        self.fields |= fields
+        recorded = next(filter(is_duty_line, self.imported.directory), None)
+        duty = self.build_service_row("duty", self.country["terms"]["duty"], recorded)
+        duty.hint = _("A duty line, not a private number.")
+        duty.is_required = True
+        self.lists[_("Number that mayors call for support")] = [duty]
 
 
 class ContactsForm(commune_forms.ContactsForm):
     title = gettext_lazy("Useful numbers and the authority’s sites")
-    site_legend = gettext_lazy("Site %(number)d: nursery, pumping station, treatment works")
 
 
 STEPS: dict[str, type[StepForm]] = {
     "risks": RisksForm,
-    "team": commune_forms.TeamForm,
     "roles": RolesForm,
     "places": PlacesForm,
     "equipment": EquipmentForm,

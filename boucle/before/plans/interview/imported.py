@@ -9,12 +9,15 @@ from django.db.models import QuerySet
 
 from boucle.before.plans.entries import types
 from boucle.before.plans.entries.presets import ACTIVE_STATES
+from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Attachment, Plan, Regime, Scenario, Section
 from boucle.before.town.enums import Content
 from boucle.before.town.findings import engine as findings_engine
 from boucle.before.town.models import Person
+from boucle.before.town.records.numbers import NATIONAL_PHONES
 from boucle.before.town.records.queries import find_town_hall, select_records
+from boucle.before.town.records.sets import EntrySet, TownEntries
 from boucle.foundation.core.text import fold, tokenize
 from boucle.foundation.territories.models import Territory
 
@@ -72,6 +75,11 @@ def is_named(name: str, label: str) -> bool:
     return _list_stems(name)[: len(stems)] == stems
 
 
+def is_role(function: str, name: str) -> bool:
+    """“Maire de Bron” may be another town's mayor, so only a remark in brackets may follow the role's name."""
+    return is_named(function, name) and is_named(name, function)
+
+
 class ImportedPlan:
     """The town's records, and the existing plan that the user chose to complete or update, if any."""
 
@@ -92,6 +100,16 @@ class ImportedPlan:
             records: QuerySet[Any] = select_records(type_.model, self.territory)
             return list(records.select_related("contact") if type_.has_contact else records)
         return list(type_.objects.filter(section__in=self.sections))
+
+    def get_set(self, content: str) -> EntrySet:
+        section = self.find_list(content)
+        return SectionEntries(section) if section else TownEntries(self.territory, types.BY_CONTENT[content])
+
+    def get_team_set(self) -> EntrySet:
+        """A call order belongs to one list, so new roles join the mayor's."""
+        mayor = self.find_role("director")
+        section = mayor.sections.filter(pk__in=[each.pk for each in self.sections]).first() if mayor else None
+        return SectionEntries(section) if section else self.get_set(Content.DIRECTORY)
 
     def find_list(self, content: str) -> Section | None:
         """Return the plan's section to which new entries of this type are added, or None.
@@ -123,23 +141,18 @@ class ImportedPlan:
             mayor = self.find_role("director")
             return next((each for each in self.directory if mayor and each.stands_in_for_id == mayor.pk), None)
         name = self.country["roles"][key]["name"]
-        found = [each for each in self.directory if not each.stands_in_for_id and is_named(each.function, name)]
-        # “Maire de Bron” may be another town's mayor, so only a remark in brackets may follow the role's name.
-        return next((each for each in found if is_named(name, each.function)), None)
-
-    def list_missing_services(self) -> dict[str, str]:
-        """Return {key: label} for the model plan's services that have no phone number in the directory."""
-        return {key: label for key, label in self.country["services"].items() if not self.find_service(key)}
+        return next(
+            (each for each in self.directory if not each.stands_in_for_id and is_role(each.function, name)), None
+        )
 
     def find_service(self, key: str) -> Person | None:
         """Return the first row of the directory that gives a number for this service of the model plan."""
         if key == "hall":  # many people work there, but only its own number may be printed for residents
             return find_town_hall(self.territory)
         aliases = (self.country["services"][key], *SERVICE_ALIASES[key])
-        national = {name for name, _number in self.country["numbers"]}
         for row in self.directory:
             is_reachable = row.public_phone or (row.contact and row.contact.phone)
-            if not is_reachable or row.function in national:
+            if not is_reachable or row.public_phone in NATIONAL_PHONES:
                 continue
             has_alias = any(is_named(name, alias) for name in (row.function, row.organisation) for alias in aliases)
             if has_alias or SERVICE_KEYS.get(findings_engine.find_service(row.function)) == key:

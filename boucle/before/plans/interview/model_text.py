@@ -1,5 +1,6 @@
 """Load the model plans of `data/model_plan`, and fill in their placeholders."""
 
+import re
 import tomllib
 from functools import lru_cache
 from pathlib import Path
@@ -12,12 +13,17 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 DATA_DIR = Path(__file__).resolve().parents[1] / "data" / "model_plan"
+PLACEHOLDER = re.compile(r"\{(\w+)\}")
 COUNTRIES = ("FR", "BE")
 
 
 @lru_cache
 def load(name: str) -> dict[str, Any]:
     return tomllib.loads((DATA_DIR / f"{name.lower()}.toml").read_text(encoding="utf-8"))
+
+
+def load_country(territory: Territory) -> dict[str, Any]:
+    return load(territory.country if territory.country in COUNTRIES else COUNTRIES[0])
 
 
 def writes_pics(territory: Territory) -> bool:
@@ -33,8 +39,7 @@ def load_model(territory: Territory) -> dict[str, Any]:
 def _load_pics(language: str) -> dict[str, Any]:
     country = load("fr")
     own: dict[str, Any] = _localize(load("pics"), language)
-    inherited = {key: country[key] for key in ("numbers", "service_patterns")}
-    return inherited | own | {"terms": country["terms"] | own["terms"]}
+    return own | {"service_patterns": country["service_patterns"], "terms": country["terms"] | own["terms"]}
 
 
 def _localize(value: Any, language: str) -> Any:
@@ -62,7 +67,13 @@ def fill(value: Any, terms: dict[str, str]) -> Any:
         return {key: fill(each, terms) for key, each in value.items()}
     if isinstance(value, list):
         return [fill(each, terms) for each in value]
-    return value.format_map(terms).strip() if isinstance(value, str) else value
+    return _fill_text(value, terms) if isinstance(value, str) else value
+
+
+def _fill_text(text: str, terms: dict[str, str]) -> str:
+    """A line that lacks one of its answers is dropped."""
+    lines = [line for line in text.split("\n") if all(terms[name] for name in PLACEHOLDER.findall(line))]
+    return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).format_map(terms).strip()
 
 
 def translate_alert(text: str) -> dict[str, str]:

@@ -6,12 +6,14 @@ from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import views
-from boucle.before.plans.interview import actions, model_text, queries
+from boucle.before.plans.interview import actions, model_text, queries, released
+from boucle.before.plans.interview import steps as interview_steps
 from boucle.before.plans.interview.forms import StepForm
 from boucle.before.plans.interview.group_forms import get_steps
 from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
@@ -28,21 +30,15 @@ def answer_interview(request: MemberRequest, slug: str) -> HttpResponseBase:
     names = list(steps)
     paused = answers.get("paused", {}).get("step")
     step = request.GET.get("step") or paused or _find_unanswered_step(place, answers) or names[-1]
+    if step == "team":
+        return _keep_released_team(request, place)
     if step not in steps:
         raise Http404
-    form = steps[step](form_actions.get_post_data(request), territory=place, answers=answers, step=step)
-    if "plan" in request.GET:
-        form.initial = {**form.initial, "plan": request.GET["plan"]}
-    if form.is_valid():
-        user = request.user
-        is_paused = "pause" in request.POST
-        actions.save_step(territory=place, user=user, step=step, data=form.cleaned_data, is_paused=is_paused)
-        if is_paused:
-            messages.success(request, _("Your answers are saved. You can resume from this page."))
-            return redirect("plans:new", place.slug)
-        if step == names[-1]:
-            return _create_plan_and_redirect(request, place)
-        return redirect(f"{request.path}?step={names[names.index(step) + 1]}")
+    form = _submit(request, place, step, answers) if request.method == "POST" else _open(request, place, step, answers)
+    if form.is_saved:
+        return _go_on(request, place, names[names.index(step) + 1 :])
+    shown = {row.entry.contact for row in form.rows if row.entry and row.entry.contact}
+    lifecycle_actions.log_contact_access(contacts=shown, reader=request.user)
     context = {
         "place": place,
         "form": form,
@@ -52,8 +48,41 @@ def answer_interview(request: MemberRequest, slug: str) -> HttpResponseBase:
         "steps": [(name, each.title, name in answers) for name, each in steps.items()],
     }
     return views.render_plan_page(
-        request, "plans/work/interview.html", context, status=form_actions.get_form_status(form)
+        request, "plans/work/interview.html", context, status=422 if request.method == "POST" else 200
     )
+
+
+def _open(request: MemberRequest, place: Territory, step: str, answers: queries.Answers) -> StepForm:
+    stored = answers.get(step, {})
+    left = {} if queries.SAVED in stored else released.translate(place, step, stored, answers)
+    form = interview_steps.build_form(place, request.user, step, left or None, is_partial=bool(left))
+    interview_steps.is_valid(form)
+    if "plan" in request.GET:
+        form.initial = {**form.initial, "plan": request.GET["plan"]}
+    return form
+
+
+def _submit(request: MemberRequest, place: Territory, step: str, answers: queries.Answers) -> StepForm:
+    if released.MARKER in request.POST:
+        return interview_steps.submit(place, request.user, step, request.POST)
+    posted = request.POST.dict() | {name: request.POST.getlist(name) for name in released.LISTS}
+    data = released.translate(place, step, posted, answers) | ({"pause": "1"} if "pause" in posted else {})
+    return interview_steps.submit(place, request.user, step, data, is_partial=True)
+
+
+def _keep_released_team(request: MemberRequest, place: Territory) -> HttpResponseBase:
+    if request.method == "POST":
+        actions.save_step(territory=place, user=request.user, step="team", data=released.select_team(request.POST))
+    return redirect(f"{request.path}?step=roles")
+
+
+def _go_on(request: MemberRequest, place: Territory, later_steps: list[str]) -> HttpResponseBase:
+    if "pause" in request.POST:
+        messages.success(request, _("Your answers are saved. You can resume from this page."))
+        return redirect("plans:new", place.slug)
+    if later_steps:
+        return redirect(f"{request.path}?step={later_steps[0]}")
+    return _create_plan_and_redirect(request, place)
 
 
 def _get_steps(place: Territory, answers: queries.Answers) -> dict[str, type[StepForm]]:
@@ -61,11 +90,7 @@ def _get_steps(place: Territory, answers: queries.Answers) -> dict[str, type[Ste
 
 
 def _find_unanswered_step(place: Territory, answers: queries.Answers) -> str:
-    """Return the first step that is missing or no longer valid, for example because a role's holder has left."""
-    for step, form_class in _get_steps(place, answers).items():
-        if step not in answers or not form_class(answers[step], territory=place, answers=answers, step=step).is_valid():
-            return step
-    return ""
+    return next((step for step in _get_steps(place, answers) if queries.SAVED not in answers.get(step, {})), "")
 
 
 def _create_plan_and_redirect(request: HttpRequest, place: Territory) -> HttpResponseBase:
@@ -89,9 +114,7 @@ def _create_plan_and_redirect(request: HttpRequest, place: Territory) -> HttpRes
         messages.success(
             request, _("Your draft plan is ready to activate and print. Only the crisis staff can see it.")
         )
-    if "leaflet" in model_text.load_model(place):
-        messages.info(request, _("A draft DICRIM, to complete and publish, is also in your list of plans."))
-    return redirect("plans:plan", plan.slug)
+    return redirect("plans:adopt", plan.slug)
 
 
 @member_view("POST")

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
-from boucle.before.plans.law import checklists, engine
+from boucle.before.plans.law import checklists
 from boucle.before.plans.law.engine import Coverage, Duty, EvaluatedChapter, Verdict, WaffleChart, WaffleRow
 from boucle.before.plans.law.regimes import Checklist
 from boucle.foundation.core import formatting
@@ -34,16 +34,15 @@ def build_coverage_chart(checklist: Checklist, coverage: Coverage) -> Figure:
 
 
 def _format_coverage_headline(counts: Mapping[Verdict, int]) -> str:
-    covered = engine.count_covered(counts)
+    covered = counts[Verdict.COVERED]
     total = sum(counts.values())
     message = ngettext("%(n)s of %(all)s points is covered", "%(n)s of %(all)s points are covered", covered)
     return _add_gaps(message % {"n": covered, "all": total}, counts)
 
 
 def _add_gaps(share: str, counts: Mapping[Verdict, int]) -> str:
-    """Follow the covered share with phrases such as "4 of them to review", "2 in part" or "3 missing"."""
+    """Follow the covered share with phrases such as "2 in part" or "3 missing"."""
     messages = {
-        Verdict.LATE: _("%(n)s of them to review"),
         Verdict.PARTIAL: _("%(n)s in part"),
         Verdict.UNREVIEWED: _("%(n)s awaiting review"),
         Verdict.MISSING: ngettext("%(n)s missing", "%(n)s missing", counts[Verdict.MISSING]),
@@ -62,7 +61,7 @@ def format_chapter_label(chapter: EvaluatedChapter) -> str:
 
 
 def _format_covered_share(chapter: EvaluatedChapter) -> str:
-    return _("%(n)s of %(all)s") % {"n": engine.count_covered(_count_verdicts(chapter)), "all": len(chapter.lines)}
+    return _("%(n)s of %(all)s") % {"n": chapter.count(Verdict.COVERED), "all": len(chapter.lines)}
 
 
 def _count_verdicts(chapter: EvaluatedChapter) -> dict[Verdict, int]:
@@ -73,7 +72,6 @@ def get_verdict_labels() -> dict[Verdict, str]:
     return {
         Verdict.COVERED: pgettext("point of the law", "covered"),
         Verdict.PARTIAL: pgettext("point of the law", "in part"),
-        Verdict.LATE: pgettext("point of the law", "to be reviewed"),
         Verdict.UNREVIEWED: pgettext("point of the law", "awaiting review"),
         Verdict.MISSING: pgettext("point of the law", "missing"),
     }
@@ -100,7 +98,6 @@ def _build_coverage_table(checklist: Checklist, coverage: Coverage) -> Table:
             _("Chapter"),
             pgettext("points", "Covered"),
             pgettext("points", "In part"),
-            pgettext("points", "To review"),
             pgettext("points", "Awaiting review"),
             pgettext("points", "Missing"),
         ],

@@ -17,7 +17,8 @@ from boucle.before.plans.law import charts, checklists, engine, regimes
 from boucle.before.plans.law.engine import Answer, Coverage, DatedMilestone, Verdict
 from boucle.before.plans.law.regimes import ChecklistDiff, Version
 from boucle.before.plans.models import Measure, Plan, Regime, Section, StaffText
-from boucle.before.town.enums import Content
+from boucle.before.town.enums import MEETING_PLACES, Content, StakeType
+from boucle.before.town.exposure import census
 from boucle.foundation.core import clock
 from boucle.foundation.figures.engine.figure import Figure
 from boucle.foundation.lifecycle.enums import State
@@ -36,7 +37,6 @@ class CoveringSection:
     is_published: bool
     is_draft: bool
     is_model: bool
-    is_late: bool
     is_empty: bool
 
 
@@ -100,11 +100,7 @@ class ChecklistCoverage:
 
     @property
     def covered_count(self) -> int:
-        return engine.count_covered(self.counts)
-
-    @property
-    def late_count(self) -> int:
-        return self.counts.get(Verdict.LATE, 0)
+        return self.counts.get(Verdict.COVERED, 0)
 
     @property
     def uncertain_count(self) -> int:
@@ -145,7 +141,9 @@ def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> dict[tuple[str, str, i
         has_pooled = partial(_has_pooled, plan, pooling.get(row.pk, ""))
         row.is_listing = row.is_listing or has_pooled({})
         for index, (regime, point) in enumerate(listed):
-            if row.content == point.content and (getattr(row, f"lists_{index}") or has_pooled(_build_filters(point))):
+            if row.content != point.content:
+                continue
+            if getattr(row, f"lists_{index}") or has_pooled(_build_filters(point)) or _is_met_by_register(plan, point):
                 claims.setdefault((regime, point.code, row.pk), (row, False))
         if row.tag_code:
             claims[row.tag_regime, row.tag_code, row.pk] = (row, row.tag_is_partial)
@@ -157,6 +155,11 @@ def _list_listed_points(chosen: Iterable[Regime]) -> list[tuple[str, regimes.Poi
     return [(each.regime.code, point) for each in found for point in each.points if point.listed is not None]
 
 
+def _is_met_by_register(plan: Plan, point: regimes.Point) -> bool:
+    asks_for_register = StakeType.VULNERABLE in (point.listed or {}).get("variety", ())
+    return asks_for_register and bool(census.Census(plan.territory).residents)
+
+
 def _has_pooled(plan: Plan, content: str, filters: dict[str, Any]) -> bool:
     return bool(content) and pooled.has_records(plan.territory, content, filters)
 
@@ -166,7 +169,8 @@ def _build_filters(point: regimes.Point) -> dict[str, Any]:
 
 
 def _build_listed_expression(point: regimes.Point) -> Exists:
-    return Exists(types.BY_CONTENT[point.content].objects.filter(section=OuterRef("pk"), **_build_filters(point)))
+    rows = types.BY_CONTENT[point.content].objects.filter(section=OuterRef("pk"), **_build_filters(point))
+    return Exists(rows.exclude(variety__in=MEETING_PLACES) if point.content == Content.STAKES else rows)
 
 
 def _build_has_entries_expression() -> Case:
@@ -190,7 +194,6 @@ def _build_answer(code: str, section: Any, *, is_partial: bool) -> Answer:
     reviews it. A draft, an empty list or a text with blanks covers a requirement only in part.
     """
     contribution = section.contribution
-    due_on = section.review_due_on
     is_empty = not (contribution.text.strip() or section.is_listing or section.is_filled)
     is_whole = not is_partial and not section.has_blanks and (section.content == Content.TEXT or section.is_listing)
     cited = CoveringSection(
@@ -202,9 +205,8 @@ def _build_answer(code: str, section: Any, *, is_partial: bool) -> Answer:
         is_draft=not section.is_approved,
         is_model=section.is_unreviewed_model,
         is_empty=is_empty,
-        is_late=due_on is not None and due_on < clock.today(),
     )
-    return Answer(code, cited, is_whole and section.is_approved, due_on, is_empty, section.is_unreviewed_model)
+    return Answer(code, cited, is_whole and section.is_approved, is_empty, section.is_unreviewed_model)
 
 
 def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Sequence[DatedMilestone]) -> ChecklistCoverage:
@@ -213,7 +215,7 @@ def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Sequence
         return ChecklistCoverage(
             chosen.code, chosen.version, checklists.get_checklist_error(chosen.code, chosen.version)
         )
-    coverage = engine.evaluate_checklist(checklist, answers, clock.today())
+    coverage = engine.evaluate_checklist(checklist, answers)
     newer = checklists.find_newer_version(checklist.regime, chosen.version)
     return ChecklistCoverage(
         code=chosen.code,

@@ -138,7 +138,6 @@ def render_calendar(plan: Plan, *, is_staff: bool = False) -> bytes:
     component.add("x-published-ttl", timedelta(hours=12))
     for event in [
         *_list_deadline_events(plan),
-        *_list_review_events(plan, is_staff=is_staff),
         *_list_exercise_events(plan, is_staff=is_staff),
     ]:
         component.add_component(event)
@@ -155,21 +154,6 @@ def _list_deadline_events(plan: Plan) -> Iterator[Event]:
                 text="\n".join(part for part in (plan.name, deadline.note, deadline.article) if part),
                 url=queries.build_law_url(plan),
                 stamp=_get_dtstamp(plan, deadline.reading.from_on),
-            )
-
-
-def _list_review_events(plan: Plan, *, is_staff: bool) -> Iterator[Event]:
-    sections = plan.sections.filter(queries.APPROVED_SECTIONS) if is_staff else plan.sections.published()
-    for section in sections.select_related("contribution").order_by("contribution__review_on", "contribution"):
-        contribution = section.contribution
-        if (due_on := section.review_due_on) is not None:
-            yield _build_event(
-                uid=f"section-{contribution.uid}",
-                on=due_on,
-                title=_("Review: %(title)s") % {"title": contribution.title},
-                text="\n".join(part for part in (plan.name, section.holder) if part),
-                url=queries.build_section_url(contribution.reference),
-                stamp=contribution.verified_at or plan.created_at,
             )
 
 

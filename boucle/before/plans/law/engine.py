@@ -102,7 +102,6 @@ def _list_milestone_dates(facts: Iterable[DatedMilestone], types: Sequence[str])
 class Verdict(StrEnum):
     COVERED = "covered"
     PARTIAL = "partial"
-    LATE = "late"  # covered, by a section whose review is overdue
     UNREVIEWED = "unreviewed"
     MISSING = "missing"
 
@@ -114,12 +113,8 @@ class Answer:
     code: str
     section: Any
     is_whole: bool  # always False for a draft
-    review_on: date | None = None  # None: no review is due
     is_empty: bool = False  # a section without text or entries covers nothing
     is_unreviewed: bool = False  # model text covers nothing until somebody has reviewed it
-
-    def is_late(self, today: date) -> bool:
-        return self.review_on is not None and self.review_on < today
 
 
 @dataclass(frozen=True)
@@ -153,14 +148,14 @@ class Coverage:
         return {verdict: counts[verdict] for verdict in Verdict}
 
 
-def evaluate_checklist(checklist: Checklist, answers: Iterable[Answer], today: date) -> Coverage:
+def evaluate_checklist(checklist: Checklist, answers: Iterable[Answer]) -> Coverage:
     """Return what the plan contains, given the sections' claims. Claims to duties or unknown points are ignored."""
     claims: defaultdict[str, list[Answer]] = defaultdict(list)
     for answer in answers:
         claims[answer.code].append(answer)
 
     def evaluate(point: Point) -> EvaluatedPoint:
-        return EvaluatedPoint(point, compute_verdict(claims[point.code], today), claims[point.code])
+        return EvaluatedPoint(point, compute_verdict(claims[point.code]), claims[point.code])
 
     chapters = checklist.content_chapters
     return Coverage([EvaluatedChapter(each.code, each.title, list(map(evaluate, each.points))) for each in chapters])
@@ -194,24 +189,16 @@ def _evaluate_duty(checklist: Checklist, point: Point, facts: Sequence[DatedMile
     return Duty(point, done_on, is_due_again, proposed_on)
 
 
-def compute_verdict(answers: Sequence[Answer], today: date) -> Verdict:
+def compute_verdict(answers: Sequence[Answer]) -> Verdict:
     """Return a point's verdict, judged by the section that covers it best.
 
-    Complete coverage ranks first, then being up to date. Two partial sections do not add up to a complete one.
+    Two partial sections do not add up to a complete one.
     """
     non_empty = [answer for answer in answers if not answer.is_empty]
     reviewed = [answer for answer in non_empty if not answer.is_unreviewed]
     if not reviewed:
         return Verdict.UNREVIEWED if non_empty else Verdict.MISSING
-    best = max(reviewed, key=lambda answer: (answer.is_whole, not answer.is_late(today)))
-    if not best.is_whole:
-        return Verdict.PARTIAL
-    return Verdict.LATE if best.is_late(today) else Verdict.COVERED
-
-
-def count_covered(counts: Mapping[Verdict, int]) -> int:
-    """Content whose review is overdue is still in the plan, so it counts."""
-    return counts.get(Verdict.COVERED, 0) + counts.get(Verdict.LATE, 0)
+    return Verdict.COVERED if any(answer.is_whole for answer in reviewed) else Verdict.PARTIAL
 
 
 @dataclass(frozen=True)
@@ -265,9 +252,6 @@ def _draw_square(svg: Element, verdict: Verdict, left: float, top: int) -> None:
     elif verdict == Verdict.MISSING:
         end = shapes.format_percent(left + SQUARE_WIDTH)
         shapes.add_element(svg, "line", "l-clay", x1=x, x2=end, y1=bottom, y2=top)
-    elif verdict == Verdict.LATE:
-        middle = shapes.add_origin(svg, left + SQUARE_WIDTH / 2, top)
-        shapes.add_element(middle, "path", "f-clay", d="M0 2 6 10H-6z")
 
 
 def _get_outline(verdict: Verdict) -> str:
@@ -283,6 +267,5 @@ def _draw_swatch(verdict: Verdict) -> str:
     if verdict == Verdict.PARTIAL:
         shapes.add_element(svg, "rect", "f-loop", x=1, y=1, width=7, height=12)
     elif verdict != Verdict.UNREVIEWED:
-        path = "M8 3 14 11H2z" if verdict == Verdict.LATE else "M1 13 15 1"
-        shapes.add_element(svg, "path", "f-clay" if verdict == Verdict.LATE else "l-clay", d=path)
+        shapes.add_element(svg, "path", "l-clay", d="M1 13 15 1")
     return shapes.serialize(svg)

@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from boucle.before.plans.enums import MilestoneType
+from boucle.before.plans.enums import ADOPTIONS, MilestoneType
 from boucle.before.plans.law import checklists
 from boucle.before.plans.law.regimes import Checklist
 from boucle.before.plans.models import Plan, Section
@@ -82,7 +82,7 @@ class MilestoneForm(DutyForm):
         super().__init__(*args, **options)
         widget = self.fields["type"].widget
         foreign = FRENCH_MILESTONES if country == "BE" else BELGIAN_MILESTONES
-        widget.choices = [each for each in widget.choices if each[0] not in foreign]
+        widget.choices = [each for each in widget.choices if each[0] not in (*foreign, *ADOPTIONS)]
         self.fields["type"].error_messages["required"] = _("Describe what happened.")
         self.fields["on"].error_messages.update(
             required=_("Enter the date."), invalid=_("Enter a date in the format 2027-01-21.")

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_safe
 
 from boucle.before.plans import queries, rules, views
 from boucle.before.plans.activation import queries as activation_queries
-from boucle.before.plans.enums import MilestoneType
+from boucle.before.plans.enums import ADOPTIONS, MilestoneType
 from boucle.before.plans.law import charts, checklists, coverage, deadlines, regimes
 from boucle.before.plans.law.actions import adoption
 from boucle.before.plans.law.engine import Verdict
@@ -192,6 +192,8 @@ def confirm_duty(request: MemberRequest, slug: str, code: str, point: str) -> Ht
     plan, user = _get_managed_plan(request, slug)
     duties = (duty for each in coverage.list_coverage(plan) if each.code == code for duty in each.duties)
     duty = or_404(next((each for each in duties if each.point.code == point), None))
+    if request.method != "POST" and duty.point.proved_by[0] in ADOPTIONS:
+        return redirect("plans:adopt", plan.slug)
     return form_page(
         request,
         DutyForm,

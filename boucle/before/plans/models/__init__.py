@@ -5,6 +5,7 @@ from boucle.before.plans.models.change import EntryChange
 from boucle.before.plans.models.entries import Card, Message, Return
 from boucle.before.plans.models.exercise import Exercise
 from boucle.before.plans.models.interview import Interview
+from boucle.before.plans.models.leaflet import Leaflet
 from boucle.before.plans.models.note import Note
 from boucle.before.plans.models.placement import Placement
 from boucle.before.plans.models.plan import AdoptedCopy, Milestone, Plan, Regime, Reminder
@@ -23,6 +24,7 @@ __all__ = [
     "Exercise",
     "Inject",
     "Interview",
+    "Leaflet",
     "Measure",
     "Message",
     "Milestone",

@@ -6,7 +6,7 @@ from boucle.foundation.territories.models import Territory
 
 
 class Interview(models.Model):
-    """A territory's unfinished interview. It holds personal data, so it is deleted when finished or abandoned."""
+    """A territory's unfinished interview. It is deleted when finished or abandoned."""
 
     territory = models.OneToOneField(Territory, models.CASCADE, related_name="+")
     answers = models.JSONField(default=dict)  # each step's cleaned form data, by step name

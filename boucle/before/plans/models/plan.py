@@ -9,6 +9,8 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
 from boucle.before.plans.enums import MilestoneType, Stage
+from boucle.before.town.checks.engine import compute_due_date
+from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
@@ -26,6 +28,7 @@ class Plan(models.Model):
     created_at = models.DateTimeField()
     created_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
     opened_at = models.DateTimeField(null=True, blank=True)  # when it became public
+    reread_on = models.DateField(null=True, blank=True)  # when it was last adopted, or confirmed as a whole
     printed_at = models.DateTimeField(null=True, blank=True)  # when staff last downloaded the whole plan
 
     class Meta:
@@ -37,6 +40,10 @@ class Plan(models.Model):
     @property
     def is_public(self) -> bool:
         return self.opened_at is not None
+
+    @property
+    def is_rereading_due(self) -> bool:
+        return self.reread_on is not None and self.reread_on < compute_due_date(self.territory.country, clock.today())
 
     @cached_property
     def place_ids(self) -> list[int]:
@@ -111,12 +118,13 @@ class AdoptedCopy(models.Model):
 
 
 class Reminder(models.Model):
-    """A reminder already sent for a legal deadline, section review or exercise, stored to avoid sending it twice."""
+    """A reminder already sent for a legal deadline or an exercise, stored to avoid sending it twice."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="reminders")
     # The legal regime that sets the deadline. Empty for a section review or an exercise.
     regime = models.CharField(max_length=12, blank=True)
     clock = models.CharField(max_length=20, blank=True)  # code of the legal deadline
+    # Set only by releases in which each section had its own review date.
     section = models.ForeignKey("plans.Section", models.CASCADE, null=True, blank=True, related_name="reminders")
     exercise = models.ForeignKey("plans.Exercise", models.CASCADE, null=True, blank=True, related_name="reminders")
     due_on = models.DateField()

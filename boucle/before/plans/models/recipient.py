@@ -27,6 +27,8 @@ class Recipient(models.Model):
     user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
     function = models.CharField(max_length=160, blank=True)
+    # Called out from a commune that does not show its names: the list has only their function and their number.
+    hides_name = models.BooleanField(default=False, db_default=False)
     service_phone = models.CharField(max_length=30, blank=True)
     roles = models.JSONField(default=list)  # the roles of this person's tasks and standing duties
     email = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -54,11 +56,6 @@ class Recipient(models.Model):
         numbers = [each.phone for each in (self.user, self.contact) if each] + [self.service_phone]
         # Remove duplicates: "0639980001" and "+33 6 39 98 00 01" are the same number.
         return ", ".join({re.sub(r"\D", "", each)[-8:] or each: each for each in numbers if each}.values())
-
-    @property
-    def is_partner(self) -> bool:
-        """Called out from a commune that does not show its names: the list has only their team and their number."""
-        return self.user_id is not None and self.contact_id is None and bool(self.function)
 
     @property
     def has_responded(self) -> bool:

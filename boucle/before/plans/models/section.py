@@ -1,9 +1,7 @@
 """Sections of a plan, with their legal points, staff-only text and measures."""
 
-from datetime import date
 from typing import Any
 
-from dateutil.relativedelta import relativedelta
 from django.conf import settings
 from django.db import models
 from django.db.models import F, Q
@@ -39,12 +37,12 @@ class Section(models.Model):
     discipline = models.CharField(max_length=7, choices=Discipline.choices, blank=True)
     content = models.CharField(max_length=9, choices=Content.choices, default=Content.TEXT)
     holder = models.CharField(max_length=120, blank=True)  # responsible service
-    # The section's owner, who gets its reminders.
+    # The section's owner, who may edit it.
     keeper = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    review_months = models.PositiveSmallIntegerField(default=12)  # review interval
+    review_months = models.PositiveSmallIntegerField(default=12)  # only dates the exports' `review_on`
     evidence = models.CharField(max_length=500, blank=True)  # sources: a visit, an exercise, a text
     is_model = models.BooleanField(default=False)  # created from model text
-    reviewed_on = models.DateField(null=True, blank=True)  # when a coordinator approved it without publishing it
+    reviewed_on = models.DateField(null=True, blank=True)  # when it was last adopted or confirmed with its plan
 
     # The town's records that the section lists. `filter(section=…)` thus works on every type of entry.
     risks = models.ManyToManyField(Risk, related_name="sections", related_query_name="section", blank=True)
@@ -106,12 +104,6 @@ class Section(models.Model):
     def hide_blanks(self) -> None:
         """Remove the blanks in memory only, for the public. Earlier releases let a town publish them."""
         self.contribution.text = blanks.strip_blanks(self.contribution.text)
-
-    @property
-    def review_due_on(self) -> date | None:
-        if self.contribution.state == State.PUBLISHED:
-            return self.contribution.review_on
-        return self.reviewed_on + relativedelta(months=self.review_months) if self.reviewed_on else None
 
 
 class Point(models.Model):

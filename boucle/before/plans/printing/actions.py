@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans import actions
 from boucle.before.plans.enums import ADOPTIONS, MilestoneType
 from boucle.before.plans.models import AdoptedCopy, Milestone, Plan
-from boucle.before.plans.printing import content, documents, leaflet
+from boucle.before.plans.printing import content, documents
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.documents import pdf
@@ -29,21 +29,22 @@ def record_milestone(
 ) -> Milestone:
     """Add a milestone. An adoption or a full revision also freezes a copy of the plan, unless it has one."""
     milestone = actions.add_milestone(plan=plan, user=user, type=type, on=on, note=note)
+    freeze_copy(milestone)
+    return milestone
+
+
+def freeze_copy(milestone: Milestone) -> None:
     is_new = clock.today() == milestone.written_on
     if milestone.type in ADOPTIONS and is_new and not AdoptedCopy.objects.filter(milestone=milestone).exists():
         # A long plan takes seconds to print, so it is done outside a transaction, which would block SQLite's writers.
         copy = _render_copy(milestone)
         AdoptedCopy.objects.get_or_create(milestone=milestone, defaults={"content": copy})
-    return milestone
 
 
 def _render_copy(milestone: Milestone) -> bytes:
     whole_plan = content.load_plan_content(Plan.objects.get(pk=milestone.plan_id), is_staff=True)
     whole_plan = content.strip_personal_data(whole_plan)
-    if leaflet.is_dicrim(whole_plan.plan):
-        document = leaflet.build_document(whole_plan)
-    else:
-        document = documents.build_plan_document(whole_plan, has_forms=False)
+    document = documents.build_plan_document(whole_plan, has_forms=False)
     # The adoption may be recorded long after it took place, so the copy gives both dates.
     state = _("%(event)s: %(day)s. Copy of %(today)s, without contact details") % {
         "event": capfirst(milestone.get_type_display()),

@@ -1,7 +1,7 @@
 """The pages of a printed plan that nobody writes: charts, map, table of updates and blank forms."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -18,7 +18,8 @@ from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Discipline
 from boucle.before.town.exposure import census
 from boucle.before.town.exposure import queries as exposure_queries
-from boucle.before.town.models import Entry, HazardZone
+from boucle.before.town.models import HazardZone
+from boucle.before.town.records import numbers
 from boucle.commons.maps.queries.drawing import PlanMap
 from boucle.foundation.core import formatting
 from boucle.foundation.core.text import fold
@@ -27,6 +28,19 @@ from boucle.foundation.lifecycle.models import Revision
 
 MAX_CHARTED = 12
 MAX_UPDATES, BLANK_UPDATES, BLANK_ROWS = 20, 3, 20
+
+
+def list_meeting_parts(whole_plan: PlanContent) -> Iterator[Part]:
+    if posts := [(capfirst(each.get_variety_display()), each.name_and_address) for each in whole_plan.command_posts]:
+        yield Part(_("Where to go"), blocks=[Boxes([posts])])
+
+
+def list_number_parts(whole_plan: PlanContent) -> Iterator[Part]:
+    """Yield the numbers that the town does not type, unless its directory has them."""
+    listed = {phone for row in whole_plan.people for phone in parts.build_person(row).phones}
+    known = [*whole_plan.partner_lines, *numbers.NATIONAL.get(whole_plan.plan.territory.country, ())]
+    if rows := [(name, phone) for name, phone in known if phone not in listed]:
+        yield Part(_("Useful numbers"), blocks=[Table("", (pgettext("entry", "Name"), _("Phone")), rows)])
 
 
 def list_chart_parts(whole_plan: PlanContent) -> Iterator[Part]:
@@ -77,9 +91,9 @@ def _build_discipline_box(
     return capfirst(str(discipline.label)), "\n".join(filter(None, lines))
 
 
-def list_map_parts(whole_plan: PlanContent, entries: Iterable[Entry]) -> Iterator[Part]:
+def list_map_parts(whole_plan: PlanContent) -> Iterator[Part]:
     zones = drawing.list_zones(whole_plan.plan, is_staff=whole_plan.is_staff)
-    if drawn := drawing.build_map(whole_plan.plan, zones, entries, whole_plan.command_posts):
+    if drawn := drawing.build_map(whole_plan.plan.territory, zones, whole_plan.mapped_entries):
         part = build_map_part(drawn)
         yield replace(part, blocks=(*part.blocks, *_iter_exposure(whole_plan, zones)))
 

@@ -8,18 +8,20 @@ from typing import Any
 from boucle.before.plans.entries.queries import EntryRow
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.printing.content import PlanContent
-from boucle.before.town.enums import StakeType
+from boucle.before.town.enums import MEETING_PLACES, Content, StakeType
 from boucle.before.town.models import Person, Stake
+from boucle.before.town.records import numbers
 from boucle.foundation.core.text import fold
 
 # People who are vulnerable at home have a confidential register, which is not handed out with every pack.
-SITE_TYPES = tuple(code for code in StakeType.values if code != StakeType.VULNERABLE)
+SITE_TYPES = tuple(code for code in StakeType.values if code not in (StakeType.VULNERABLE, *MEETING_PLACES))
 
 
 @dataclass(frozen=True)
 class Calls:
     services: Sequence[EntryRow]  # rows of the directory
     sites: Sequence[EntryRow]
+    contents: Collection[str]  # the types of lists that it needs at hand
 
 
 def list_calls(whole_plan: PlanContent, role: str, disciplines: Collection[str]) -> Calls:
@@ -27,27 +29,26 @@ def list_calls(whole_plan: PlanContent, role: str, disciplines: Collection[str])
     model = load_model(whole_plan)
     known = [each for each in model["roles"].values() if fold(each["name"]) == fold(role)]
     known = known or [each for each in model["roles"].values() if each.get("discipline") in disciplines]
-    known = known or [{"services": model["services"], "sites": SITE_TYPES}]
+    known = known or [{"services": model["services"], "sites": SITE_TYPES, "lists": [Content.MEANS, Content.REFUGES]}]
     services = [key for each in known for key in each["services"]]
     site_types = [code for each in known for code in each["sites"]]
-    return Calls(list_services(whole_plan, services), list_sites(whole_plan, site_types))
+    contents = {content for each in known for content in each.get("lists", ())}
+    return Calls(list_services(whole_plan, services), list_sites(whole_plan, site_types), contents)
 
 
 def load_model(whole_plan: PlanContent) -> dict[str, Any]:
     if whole_plan.is_pics:
         return model_text.load_model(whole_plan.plan.territory)
-    country = whole_plan.plan.territory.country
-    return model_text.load(country if country in model_text.COUNTRIES else model_text.COUNTRIES[0])
+    return model_text.load_country(whole_plan.plan.territory)
 
 
 def list_services(whole_plan: PlanContent, keys: Sequence[str]) -> list[EntryRow]:
     """Return the directory rows of these services, in the order of `keys`, without the national emergency numbers."""
     model = load_model(whole_plan)
-    national = {name for name, _number in model["numbers"]}
     named = [
         (row, fold(f"{row.entry.function} {row.entry.organisation}"))
         for row in whole_plan.people
-        if isinstance(row.entry, Person) and row.entry.function not in national
+        if isinstance(row.entry, Person) and row.entry.public_phone not in numbers.NATIONAL_PHONES
     ]
     rows = [row for key in keys for row, name in named if re.search(model["service_patterns"][key], name)]
     return list({row.entry.pk: row for row in rows}.values())

@@ -7,9 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, time
 from functools import cached_property
 
-from django.db.models import Q
 from django.utils import timezone
-from django.utils.translation import gettext as _
 
 from boucle.before.plans.copying.engine import CONTACT
 from boucle.before.plans.entries import pooled, types
@@ -19,14 +17,13 @@ from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Card, Measure, Plan, Section, StaffText
 from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.plans.sections import engine as sections_engine
-from boucle.before.plans.sections.command_posts import CommandPost, find_command_posts
+from boucle.before.plans.sections.command_posts import list_command_posts
 from boucle.before.town.enums import StakeType
 from boucle.before.town.models import Entry, Person, Stake
-from boucle.before.town.records.queries import find_town_hall
+from boucle.before.town.records import numbers
 from boucle.foundation.core import phones
 from boucle.foundation.core.text import fold
 from boucle.foundation.documents.blocks import Table
-from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact
 
 
@@ -89,17 +86,21 @@ class PlanContent:
         return [entry for entry in self.iter_entries() if isinstance(entry, Card)]
 
     @cached_property
-    def command_posts(self) -> list[CommandPost]:
-        return find_command_posts(f"{each.section.contribution.text}\n{each.staff_text}" for each in self.sections)
+    def command_posts(self) -> list[Stake]:
+        posts = list_command_posts(self.plan.territory, self.plan)
+        return posts if self.is_private else [each for each in posts if each in self.iter_entries()]
+
+    @property
+    def mapped_entries(self) -> Iterable[Entry]:
+        return dict.fromkeys([*self.command_posts, *self.iter_entries()])
 
     @cached_property
-    def town_hall(self) -> tuple[str, str] | None:
-        """The town hall's name and number: the only row of the directory that is public."""
+    def partner_lines(self) -> list[numbers.Number]:
+        """A partner reads the owner's duty line, and none of the other partners'."""
         town = self.plan.territory
-        if (hall := find_town_hall(town)) is None:
-            return None
-        name = _("Municipal offices") if town.country == "BE" else _("Town hall")
-        return name, phones.format_for_display(hall.public_phone, town.country)
+        if self.is_partner:
+            return [(town.name, phone) for phone in numbers.map_duty_lines([town.pk]).values()]
+        return numbers.list_partner_lines(town) if self.is_staff else []
 
     @property
     def people(self) -> list[entries_queries.EntryRow]:
@@ -201,20 +202,6 @@ def _get_latest_staff_texts(sections: Sequence[Section]) -> dict[int, str]:
 
 def find_section(whole_plan: PlanContent, section: Section) -> NumberedSection | None:
     return next((numbered for numbered in whole_plan.sections if numbered.section.pk == section.pk), None)
-
-
-def list_roles(plan: Plan, section: Section | None = None, *, is_staff: bool) -> list[str]:
-    scope = Q(section=section) if section is not None else Q(section__plan=plan)
-    shown = (
-        ~Q(section__contribution__state__in=REMOVED_STATES)
-        if is_staff
-        else Q(section__contribution__state=State.PUBLISHED)
-    )
-    if not is_staff and not plan.is_public:
-        return []
-    measures = Measure.objects.filter(scope & shown, is_retired=False, card=None)
-    cards = Card.objects.filter(scope & shown if is_staff else scope & shown & Q(is_open=True))
-    return _deduplicate_roles([*measures.values_list("role", flat=True), *cards.values_list("role", flat=True)])
 
 
 def _deduplicate_roles(names: Iterable[str]) -> list[str]:

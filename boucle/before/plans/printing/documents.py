@@ -3,25 +3,25 @@
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
-from itertools import groupby
 from typing import Any
 from urllib.parse import quote
 
 from django.conf import settings
 from django.urls import reverse
-from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.before.plans import queries
 from boucle.before.plans.activation.board import ActivationStats
 from boucle.before.plans.law import coverage
-from boucle.before.plans.models import Activation, Card, Plan
-from boucle.before.plans.printing import annexes, calls, first_page
+from boucle.before.plans.models import Activation, Card, Milestone, Plan
+from boucle.before.plans.printing import annexes, calls, pack_pages
 from boucle.before.plans.printing import parts as printing_parts
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
-from boucle.before.plans.printing.packs import PackTask, RolePack
+from boucle.before.plans.printing.packs import RolePack
+from boucle.before.plans.sections import changes, summary
 from boucle.before.town.enums import Content
+from boucle.before.town.records import numbers
 from boucle.foundation.core import formatting
 from boucle.foundation.documents import blocks
 from boucle.foundation.documents.blocks import Document, Lines, Markdown, Part, Table
@@ -36,9 +36,11 @@ def build_plan_document(whole_plan: PlanContent, *, has_forms: bool = True) -> D
         sections = [replace(part, is_draft=False) for part in sections]
     parts = (
         *([introduction] if whole_plan.plan.introduction else []),
+        *annexes.list_meeting_parts(whole_plan),
         *annexes.list_chart_parts(whole_plan),
+        *annexes.list_number_parts(whole_plan),
         *sections,
-        *annexes.list_map_parts(whole_plan, whole_plan.iter_entries()),
+        *annexes.list_map_parts(whole_plan),
         *printing_parts.list_coverage_parts(coverage.list_coverage(whole_plan.plan)),
         *(annexes.list_form_parts(whole_plan) if has_forms and whole_plan.is_staff else ()),
     )
@@ -49,7 +51,7 @@ def build_plan_document(whole_plan: PlanContent, *, has_forms: bool = True) -> D
 def _list_town_facts(whole_plan: PlanContent) -> Iterator[str]:
     if population := whole_plan.plan.territory.population:
         yield _("Population: %(count)s") % {"count": formatting.format_integer(population)}
-    if hall := whole_plan.town_hall:
+    if hall := numbers.find_hall_number(whole_plan.plan.territory):
         yield _("%(name)s: %(phone)s") % {"name": hall[0], "phone": hall[1]}
 
 
@@ -69,11 +71,19 @@ def _get_metadata(plan: Plan, *, is_staff: bool, at: datetime | None, url: str =
 
 def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]:
     metadata = _get_metadata(whole_plan.plan, is_staff=whole_plan.is_private, at=whole_plan.revised_at, url=url)
-    if any(numbered.section.is_unreviewed_model for numbered in whole_plan.sections):
+    if adoption := changes.list_adoptions(whole_plan.plan).first():
+        metadata["state"] = _describe_adoption(whole_plan.plan, adoption)
+    elif any(numbered.section.is_unreviewed_model for numbered in whole_plan.sections):
         metadata["state"] = _("Draft plan with unreviewed model text")
     elif any(numbered.section.has_blanks for numbered in whole_plan.sections):
         metadata["state"] = _("Draft plan with passages to complete")
     return metadata
+
+
+def _describe_adoption(plan: Plan, adoption: Milestone) -> str:
+    state = summary.format_adoption(adoption)
+    is_changed = changes.count_changes(plan, changes.get_adoption_time(plan, adoption))
+    return _("%(adoption)s, updated since") % {"adoption": state} if is_changed else state
 
 
 def build_section_document(whole_plan: PlanContent, numbered: NumberedSection) -> Document:
@@ -95,64 +105,10 @@ def build_card_document(whole_plan: PlanContent, numbered: NumberedSection, card
 def build_pack_document(whole_plan: PlanContent, pack: RolePack) -> Document:
     return Document(
         title=pack.role,
-        parts=tuple(_list_pack_parts(whole_plan, pack)),
+        layout="brief",
+        parts=tuple(pack_pages.list_parts(whole_plan, pack)),
         **_get_plan_metadata(whole_plan),
     )
-
-
-def _list_pack_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
-    yield from first_page.list_parts(whole_plan, pack)
-    if whole_plan.is_staff:
-        yield from printing_parts.list_site_parts(pack.sites)
-    if len(pack.cards) > 1 or any(len(card.steps) > first_page.MAX_STEPS for card in pack.cards):
-        yield Part(_("Action cards"), blocks=tuple(printing_parts.build_card_block(card) for card in pack.cards))
-    yield Part(_("What to do, in order"), blocks=tuple(_list_task_tables(pack)))
-    if pack.messages:
-        yield Part(_("Message templates"), blocks=tuple(printing_parts.list_message_blocks(pack.messages)))
-    yield from _list_contact_parts(pack)
-    if pack.lists:
-        yield Part(_("Available resources"), blocks=tuple(printing_parts.list_all_entry_blocks(pack.lists)))
-    entries = [row.entry for numbered in pack.lists if numbered.entry_list for row in numbered.entry_list.rows]
-    yield from annexes.list_map_parts(whole_plan, entries)
-    if pack.sections:
-        yield Part(_("Location in the plan"), blocks=(_build_sources_table(pack),))
-
-
-def _list_contact_parts(pack: RolePack) -> Iterator[Part]:
-    in_chain = {row.entry.pk for link in pack.chain for row in link.rows}
-    rows = {row.entry.pk: row for row in (*pack.services, *pack.people, *pack.other_people)}
-    others = [row for pk, row in rows.items() if pk not in in_chain]
-    if pack.chain or others:
-        chain = printing_parts.build_call_chain_block(pack.chain).chain
-        yield Part(_("Directory"), blocks=(blocks.Directory(chain, printing_parts.build_people_block(others).others),))
-
-
-def _list_task_tables(pack: RolePack) -> Iterator[blocks.Prose | Table]:
-    """Yield one task table per hazard."""
-    if not pack.tasks:
-        yield blocks.Prose(Markdown(_("No measures are defined for this role: see its action cards.")))
-    head = (_("When"), _("Measure"), _("Section"))
-    for hazard, grouped in groupby(pack.tasks, lambda task: task.numbered.section.get_hazard_display()):
-        tasks = list(grouped)
-        titles = {task.numbered.section.contribution.title for task in tasks}
-        caption = titles.pop() if len(titles) == 1 else capfirst(hazard) or _("Any event")
-        yield Table(caption, head, tuple(map(_build_task_row, tasks)), is_ticked=True)
-
-
-def _build_task_row(pack_task: PackTask) -> tuple[str, str, str]:
-    return (
-        printing_parts.format_timing(pack_task.measure),
-        printing_parts.format_measure(pack_task.measure),
-        pack_task.numbered.number,
-    )
-
-
-def _build_sources_table(pack: RolePack) -> blocks.Table:
-    rows = tuple(
-        (numbered.number, numbered.section.contribution.title, numbered.section.holder) for numbered in pack.sections
-    )
-    width = 3 if any(holder for _number, _title, holder in rows) else 2
-    return blocks.Table("", (_("Number"), _("Section"), _("Held by"))[:width], [row[:width] for row in rows])
 
 
 def build_directory_document(whole_plan: PlanContent) -> Document:
@@ -170,6 +126,7 @@ def build_directory_document(whole_plan: PlanContent) -> Document:
         for numbered in lists
         if numbered.entry_list
     )
+    parts += tuple(annexes.list_number_parts(whole_plan))
     parts += tuple(printing_parts.list_site_parts(calls.list_sites(whole_plan)))
     lede = _("Test the numbers twice a year: they change often.")
     return Document(title=_("Directory"), parts=parts, lede=lede, **_get_plan_metadata(whole_plan))

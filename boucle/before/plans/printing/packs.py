@@ -1,7 +1,7 @@
-"""Gather a role's pack: a printable booklet of its tasks, action cards, messages, contacts and resources."""
+"""Gather a role's pack: about two pages of its tasks, action cards, messages, contacts and resources."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 
 from boucle.before.plans.entries import queries as entries_queries
@@ -9,17 +9,11 @@ from boucle.before.plans.models import Card, Measure
 from boucle.before.plans.printing import calls
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.town.enums import Content, Discipline
-from boucle.before.town.models import Entry, Means, Person
+from boucle.before.town.models import Person
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
 
-LONG_WORD_PATTERN = re.compile(r"\w{5,}")
-# The content types that each discipline needs, from any section of the plan.
-CONTENTS_BY_DISCIPLINE: dict[str, tuple[Content, ...]] = {
-    Discipline.D4: (Content.MEANS, Content.RESERVE),
-    Discipline.COMMAND: (Content.MEANS, Content.RESERVE),
-}
-MAX_OTHER_PEOPLE = 40  # about three pages
+MAX_UNRANKED = 20  # the rows of the directory that stand in for a missing call order
 STANDALONE_CONTENTS = (Content.CARDS, Content.MESSAGES, Content.DIRECTORY)  # each has its own chapter
 
 
@@ -39,13 +33,11 @@ class RolePack:
     sites: Sequence[entries_queries.EntryRow]  # the schools, campsites and other sites that it warns
     people: Sequence[entries_queries.EntryRow]  # the people named in the role's instructions, then the role's holders
     chain: Sequence[entries_queries.CallChainLink]  # the plan's call chain, in case nobody answers
-    other_people: Sequence[entries_queries.EntryRow]
     lists: Sequence[NumberedSection]  # means, refuges and volunteers that it uses
-    sections: Sequence[NumberedSection]
 
     @property
     def contacts(self) -> list[Contact]:
-        rows = [*self.services, *self.sites, *self.people, *self.other_people]
+        rows = [*self.services, *self.sites, *self.people]
         rows += [row for link in self.chain for row in link.rows]
         contacts = [row.contact for row in rows if row.contact]
         contacts += [contact for numbered in self.lists for contact in numbered.contacts]
@@ -82,14 +74,12 @@ def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
         role=name or str(Discipline(discipline).label),
         tasks=sorted(tasks, key=_get_task_order),
         cards=cards,
-        messages=_list_messages(whole_plan, sections, disciplines),
+        messages=_list_rows(sections, "message"),
         services=own_calls.services,
         sites=own_calls.sites,
-        people=people,
+        people=people if chain else [*people, *whole_plan.people[:MAX_UNRANKED]],
         chain=chain,
-        other_people=_list_other_people(whole_plan, [*own_calls.services, *people], chain),
-        lists=_list_resource_sections(whole_plan, sections, disciplines, f"{wanted} {text}"),
-        sections=sections,
+        lists=_list_resource_sections(whole_plan, sections, own_calls.contents),
     )
 
 
@@ -106,14 +96,6 @@ def _infer_disciplines(role: str) -> set[str]:
     return {
         discipline.value for discipline in Discipline if role and fold(role) in fold(str(discipline.label)).split(" ")
     }
-
-
-def _list_messages(
-    whole_plan: PlanContent, sections: Sequence[NumberedSection], disciplines: set[str]
-) -> list[entries_queries.EntryRow]:
-    """Return the preset messages of the role's sections. The information discipline (D5) gets every message."""
-    numbered_sections = whole_plan.sections if Discipline.D5 in disciplines else sections
-    return _list_rows(numbered_sections, "message")
 
 
 def _build_instruction_text(tasks: Iterable[PackTask], cards: Iterable[Card]) -> str:
@@ -143,59 +125,19 @@ def _list_people_to_call(
     return list({row.entry.pk: row for row in (*named, *others)}.values())
 
 
-def _list_other_people(
-    whole_plan: PlanContent, people: Sequence[entries_queries.EntryRow], chain: Sequence[entries_queries.CallChainLink]
-) -> list[entries_queries.EntryRow]:
-    """Return the directory rows that are not in the pack yet.
-
-    If there are more than `MAX_OTHER_PEOPLE`, only the rows that have a public phone number are kept.
-    """
-    listed = {row.entry.pk for row in (*people, *(row for link in chain for row in (link.row, *link.deputies)))}
-    others = [row for row in _list_rows(whole_plan.sections, "person") if row.entry.pk not in listed]
-    if len(others) > MAX_OTHER_PEOPLE:
-        others = [row for row in others if isinstance(row.entry, Person) and row.entry.public_phone]
-    return others[:MAX_OTHER_PEOPLE]
-
-
 def _is_person_named(entry: Person, text: str) -> bool:
     """Return whether the text mentions the person's organisation or job title in full."""
     names = filter(None, (fold(entry.organisation), fold(entry.function)))
     return any(re.search(rf"(?<!\w){re.escape(name)}(?!\w)", text) for name in names)
 
 
-def _is_first_word_in(name: str, text: str) -> bool:
-    first = LONG_WORD_PATTERN.match(name)
-    return bool(first and re.search(rf"\b{re.escape(first[0])}\b", text))
-
-
 def _list_resource_sections(
-    whole_plan: PlanContent, sections: Sequence[NumberedSection], disciplines: set[str], text: str
+    whole_plan: PlanContent, own: Sequence[NumberedSection], contents: Collection[str]
 ) -> list[NumberedSection]:
-    """Return the sections whose lists belong in a role's pack (its printable booklet).
-
-    - Always include the shelters, and any list in the role's own `sections`.
-    - Include the lists needed by the role's `disciplines`. Without a discipline, include every equipment list.
-    - Include a list if one of its pieces of equipment is mentioned in the role's instructions (`text`).
-    """
-    own = {content for discipline in disciplines for content in CONTENTS_BY_DISCIPLINE.get(discipline, ())}
-    own |= {Content.REFUGES} if disciplines else {Content.REFUGES, Content.MEANS}
-    section_ids = {numbered.section.pk for numbered in sections}
-    return [
-        numbered
-        for numbered in whole_plan.sections
-        if numbered.entry_list
-        and (numbered.entry_list.rows or numbered.pooled)
-        and numbered.section.content not in STANDALONE_CONTENTS
-        and (
-            numbered.section.pk in section_ids
-            or numbered.section.content in own
-            or any(_is_means_named(row.entry, text) for row in numbered.entry_list.rows)
-        )
-    ]
-
-
-def _is_means_named(entry: Entry, text: str) -> bool:
-    return isinstance(entry, Means) and any(_is_first_word_in(fold(name), text) for name in (entry.name, entry.holder))
+    """Return the lists of the role's own sections, and those of the types that it needs."""
+    filled = (each for each in whole_plan.sections if each.pooled or (each.entry_list and each.entry_list.rows))
+    lists = (each for each in filled if each.section.content not in STANDALONE_CONTENTS)
+    return [each for each in lists if each in own or each.section.content in contents]
 
 
 def _list_rows(sections: Sequence[NumberedSection], model: str) -> list[entries_queries.EntryRow]:

@@ -19,7 +19,6 @@ from boucle.before.plans.templatetags.plans_active import after_start
 from boucle.before.town.models import Entry, Risk
 from boucle.before.town.models import Person as DirectoryEntry
 from boucle.before.town.records.queries import format_value
-from boucle.foundation.core import formatting
 from boucle.foundation.core.text import fold
 from boucle.foundation.documents import blocks
 from boucle.foundation.documents.blocks import Block, Markdown, Part
@@ -29,13 +28,14 @@ ORDER_TITLE = re.compile(r"(?i)\b(arrêté|ordonnance)\b")
 
 def build_section_part(numbered: NumberedSection) -> Part:
     contribution = numbered.section.contribution
+    holder = numbered.section.holder
     is_order = bool(ORDER_TITLE.search(contribution.title))  # it is photocopied and signed
     return Part(
         title=contribution.title,
         number=numbered.number,
         depth=numbered.depth,
         marks=" · ".join(_list_tags(numbered)),
-        facts=" · ".join(_list_metadata(numbered)),
+        facts=_("Owner: %(name)s") % {"name": holder} if holder else "",
         blocks=tuple(_list_blocks(numbered)),
         is_draft=numbered.is_draft,
         begins_page=is_order,
@@ -49,14 +49,6 @@ def _list_tags(numbered: NumberedSection) -> Iterator[str]:
         yield _("Model text, not reviewed.").rstrip(".")
     shown = (section.get_hazard_display(), section.phase_label, section.get_discipline_display())
     yield from (capfirst(each) for each in shown if each)
-
-
-def _list_metadata(numbered: NumberedSection) -> Iterator[str]:
-    contribution = numbered.section.contribution
-    if numbered.section.holder:
-        yield _("Owner: %(name)s") % {"name": numbered.section.holder}
-    if contribution.review_on and not numbered.is_draft:
-        yield _("To review before %(day)s") % {"day": formatting.format_date(contribution.review_on)}
 
 
 def _list_blocks(numbered: NumberedSection) -> Iterator[Block]:
@@ -198,10 +190,6 @@ def _build_link(link: CallChainLink) -> blocks.Person:
         function=" · ".join(str(row.entry) for row in (link.row, *link.other_roles)),
         deputies=tuple(build_person(row) for row in link.deputies),
     )
-
-
-def build_people_block(rows: Iterable[EntryRow]) -> blocks.Directory:
-    return blocks.Directory((), tuple(build_person(row) for row in rows))
 
 
 def build_person(row: EntryRow) -> blocks.Person:

@@ -50,13 +50,13 @@ def list_baselines(plan: Plan, adoption: Milestone | None) -> list[Baseline]:
     """Return the latest first."""
     baselines = []
     if adoption:
-        baselines.append(Baseline("adoption", _get_adoption_time(plan, adoption)))
+        baselines.append(Baseline("adoption", get_adoption_time(plan, adoption)))
     if plan.printed_at:
         baselines.append(Baseline("printing", plan.printed_at))
     return sorted(baselines, key=lambda each: each.at, reverse=True)
 
 
-def _get_adoption_time(plan: Plan, adoption: Milestone) -> datetime:
+def get_adoption_time(plan: Plan, adoption: Milestone) -> datetime:
     end_of_day = timezone.make_aware(datetime.combine(adoption.on, time.max))
     if end_of_day < plan.created_at:
         return adoption.written_at  # entering a plan that was adopted on paper does not change it

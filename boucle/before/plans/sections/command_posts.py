@@ -1,29 +1,25 @@
-"""Read where the crisis team meets in the plan's own text, so that a change there reaches the map and every pack."""
+"""Where a plan's crisis team meets. These places are records of the town."""
 
-import re
-from collections.abc import Iterable
-from dataclasses import dataclass
+from django.db.models import Exists, OuterRef
 
-from django.utils.translation import gettext as _
-
-from boucle.foundation.territories.addresses import reader
+from boucle.before.plans.models import Activation, Plan, Section
+from boucle.before.town.enums import MEETING_PLACES, StakeType
+from boucle.before.town.models import Stake
+from boucle.before.town.records.queries import select_records
 from boucle.foundation.territories.models import Territory
 
-LINE = r"(?im)^[-* ]*(?:{})[*\xa0\u202f ]*:[* ]*(\S.*)$"
-MEETING = re.compile(LINE.format("lieu de réunion|poste de commandement|centre de crise|meeting place"))
-FALLBACK = re.compile(LINE.format("(?:lieu|site) de repli|fallback location"))
+
+def list_command_posts(town: Territory, plan: Plan | None) -> list[Stake]:
+    """Return the command posts, then the fallback locations. A plan that lists some of the town's uses only those."""
+    is_listed = Exists(Section.objects.filter(plan=plan.pk if plan else 0, stakes=OuterRef("pk")))
+    posts = select_records(Stake, town).filter(variety__in=MEETING_PLACES).annotate(is_listed=is_listed)
+    ordered = sorted(posts, key=lambda each: each.variety != StakeType.POST)
+    return [each for each in ordered if each.is_listed] or list(ordered)
 
 
-@dataclass(frozen=True)
-class CommandPost:
-    label: str
-    place: str  # a room and an address, in any order
-
-    def locate(self, territory: Territory) -> tuple[float, float] | None:
-        return reader.find_point(self.place, inside=territory)
-
-
-def find_command_posts(texts: Iterable[str]) -> list[CommandPost]:
-    text = "\n".join(texts)
-    patterns = {_("Command post"): MEETING, _("Fallback location"): FALLBACK}
-    return [CommandPost(label, found[1].strip()) for label, each in patterns.items() if (found := each.search(text))]
+def find_meeting_place(activation: Activation) -> str:
+    """Return "" unless exactly one place is recorded: nobody is sent to a guess."""
+    plan = activation.plan
+    places = list_command_posts(plan.territory if plan else activation.situation.territory, plan)
+    posts = [each for each in places if each.variety == StakeType.POST]
+    return posts[0].name_and_address if len(posts) == 1 else ""

@@ -65,12 +65,7 @@ class SectionForm(VersionedForm):
         max_length=500,
         required=False,
     )
-    review_months = forms.IntegerField(
-        label=gettext_lazy("Months before the next review"),
-        min_value=1,
-        max_value=MAX_REVIEW_MONTHS,
-        initial=12,
-    )
+    review_months = forms.IntegerField(widget=forms.HiddenInput, min_value=1, max_value=MAX_REVIEW_MONTHS, initial=12)
     why = LineField(
         label=gettext_lazy("Reason for the change"),
         help_text=gettext_lazy("One sentence, published with the change. Do not name anyone."),
@@ -107,7 +102,7 @@ class MoveSectionForm(forms.Form):
         label=gettext_lazy("Position among sections at the same level"), min_value=1, max_value=999, initial=1
     )
     keeper = MemberField(
-        label=gettext_lazy("Person to remind when overdue"),
+        label=gettext_lazy("Person in charge"),
         help_text=gettext_lazy("Their account’s email address. They can edit the section; you publish it."),
         required=False,
     )

@@ -38,7 +38,6 @@ GAPS = {  # gravest first
     "no_deputy": ngettext_lazy("%d role without a deputy", "%d roles without a deputy"),
     "blanks": ngettext_lazy("%d passage to complete", "%d passages to complete"),
     "empty": ngettext_lazy("%d empty list", "%d empty lists"),
-    "to_review": ngettext_lazy("%d subsection to review", "%d subsections to review"),
 }
 ICONS = {
     Content.DIRECTORY: "phone",
@@ -148,5 +147,4 @@ def _build_state(node: SectionNode, tallies: Tallies) -> SectionState:
     counts = tallies[node.section.pk].copy()
     for child in children:
         counts.update(child.counts)
-        counts["to_review"] += child.node.mark not in (Mark.CURRENT, Mark.SOON)
     return SectionState(node, counts, children)

@@ -4,19 +4,19 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, Max, Q, QuerySet
 from django.urls import reverse
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.before.plans import queries
-from boucle.before.plans.enums import Mark, MilestoneType
+from boucle.before.plans.enums import ADOPTIONS, Mark, MilestoneType
 from boucle.before.plans.models import Milestone, Plan, Section, StaffText
 from boucle.before.plans.notes import queries as notes_queries
 from boucle.before.plans.sections import changes
 from boucle.before.plans.sections.tree import PlanTree, SectionNode
-from boucle.foundation.core import clock, formatting
+from boucle.foundation.core import formatting
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import LinkType, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
@@ -41,10 +41,9 @@ class ChangedSection:
 
 def list_plans_with_counts(place: Territory) -> QuerySet[Plan]:
     published = Q(sections__contribution__state=State.PUBLISHED)
-    late = published & Q(sections__contribution__review_on__lt=clock.today())
     return queries.list_territory_plans(place).annotate(
         published_sections=Count("sections", filter=published, distinct=True),
-        late_sections=Count("sections", filter=late, distinct=True),
+        adopted_on=Max("milestones__on", filter=Q(milestones__type__in=ADOPTIONS)),
     )
 
 
@@ -74,10 +73,6 @@ def _format_status_count(mark: Mark, number: int) -> str:
     params = {"count": number}
     if mark == Mark.CURRENT:
         return _("%(count)s up to date") % params
-    if mark == Mark.SOON:
-        return _("%(count)s to review soon") % params
-    if mark == Mark.LATE:
-        return _("%(count)s to review") % params
     if mark == Mark.MODEL:
         return ngettext("%(count)s model text to review", "%(count)s model texts to review", number) % params
     return ngettext("%(count)s draft", "%(count)s drafts", number) % params
@@ -148,17 +143,14 @@ class PendingWork:
     plan: Plan
     revisions: list[Section]
     drafts: int
-    late: int
     notes: int
 
 
 def get_pending_work(plan: Plan) -> PendingWork:
     sections = queries.list_sections().filter(plan=plan)
-    due_dates = [section.review_due_on for section in sections.filter(queries.APPROVED_SECTIONS)]
     return PendingWork(
         plan=plan,
         revisions=list(sections.filter(contribution__has_waiting_revision=True).order_by("contribution")),
         drafts=sections.filter(queries.UNPUBLISHED_SECTIONS, reviewed_on=None).count(),
-        late=sum(due_on < clock.today() for due_on in due_dates if due_on),
         notes=notes_queries.list_unanswered_notes(plan).count(),
     )

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date, timedelta
 
 from boucle.before.plans import blanks, queries
 from boucle.before.plans.enums import Mark
@@ -11,12 +10,10 @@ from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.notes.engine import plain_text
 from boucle.before.plans.sections import engine
 from boucle.commons.moderation.queries.versions import Version, VersionDiff, diff_versions
-from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Transition
 
-REVIEW_NOTICE_PERIOD = timedelta(days=30)
-TONES = {Mark.CURRENT: "success", Mark.SOON: "warning", Mark.LATE: "warning", Mark.DRAFT: "info", Mark.MODEL: "info"}
+TONES = {Mark.CURRENT: "success", Mark.DRAFT: "info", Mark.MODEL: "info"}
 
 
 @dataclass(eq=False)
@@ -39,11 +36,6 @@ class SectionNode:
     def label(self) -> str:
         return f"{self.number} {self.title}"
 
-    @property
-    def needs_review(self) -> bool:
-        """Return whether an unpublished section needs a review, either its first one or a periodic one."""
-        return self.section.contribution.state != State.PUBLISHED and self.mark != Mark.CURRENT
-
 
 @dataclass(frozen=True)
 class PlanTree:
@@ -55,12 +47,8 @@ class PlanTree:
         return Counter(node.mark for node in self.nodes)
 
     @property
-    def late(self) -> list[SectionNode]:
-        return [node for node in self.nodes if node.mark == Mark.LATE]
-
-    @property
     def to_review(self) -> list[SectionNode]:
-        return [node for node in self.nodes if node.needs_review]
+        return [node for node in self.nodes if node.mark != Mark.CURRENT]
 
     def list_hazard_nodes(self) -> list[SectionNode]:
         """Return the first section about each hazard."""
@@ -69,12 +57,6 @@ class PlanTree:
             if node.section.hazard:
                 first.setdefault(node.section.hazard, node)
         return list(first.values())
-
-    def find_next_to_review(self, section: Section) -> SectionNode | None:
-        """Return the first section to review after this one, wrapping round to the start of the plan."""
-        node = self.find_node(section)
-        start = self.nodes.index(node) + 1 if node else 0
-        return next((each for each in self.nodes[start:] + self.nodes[:start] if each.needs_review), None)
 
     def find_node(self, section: Section) -> SectionNode | None:
         return next((node for node in self.nodes if node.section.pk == section.pk), None)
@@ -87,16 +69,12 @@ class PlanTree:
         return before, self.nodes[rank + 1] if rank + 1 < len(self.nodes) else None
 
 
-def get_review_status(section: Section, today: date | None = None) -> Mark:
+def get_review_status(section: Section) -> Mark:
     if section.contribution.state in queries.REMOVED_STATES:
         return Mark.GONE if section.contribution.state == State.ARCHIVED else Mark.DRAFT
-    due_on = section.review_due_on
-    if due_on is None:
-        return Mark.MODEL if section.is_unreviewed_model else Mark.DRAFT
-    remaining = due_on - (today or clock.today())
-    if remaining < timedelta(0):
-        return Mark.LATE
-    return Mark.SOON if remaining <= REVIEW_NOTICE_PERIOD else Mark.CURRENT
+    if section.is_approved:
+        return Mark.CURRENT
+    return Mark.MODEL if section.is_model else Mark.DRAFT
 
 
 def build_tree(plan: Plan, *, is_staff: bool) -> PlanTree:
@@ -108,14 +86,13 @@ def build_tree(plan: Plan, *, is_staff: bool) -> PlanTree:
     sections = queries.list_sections().filter(plan=plan).exclude(contribution__state__in=queries.REMOVED_STATES)
     by_id = {row.pk: row for row in sections}
     outline = engine.number_sections(engine.TreeRow(row.pk, row.parent_id, row.position) for row in by_id.values())
-    today = clock.today()
     nodes: dict[int, SectionNode] = {}
     roots: list[SectionNode] = []
     for place in outline:
         section = by_id[place.id]
         if not is_staff and not section.contribution.is_public:
             continue
-        node = SectionNode(section, place.number, place.depth, get_review_status(section, today))
+        node = SectionNode(section, place.number, place.depth, get_review_status(section))
         above = next((nodes[each] for each in reversed(tuple(place.ancestors)) if each in nodes), None)
         (above.children if above else roots).append(node)
         nodes[place.id] = node

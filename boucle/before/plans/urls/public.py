@@ -2,12 +2,16 @@
 
 from django.urls import URLPattern, path
 
+from boucle.before.plans.leaflet import views as leaflet_views
 from boucle.before.plans.notes.views import public
 from boucle.before.plans.notes.views.public import PAGES
 from boucle.before.plans.sections.views import public as sections_public
 
 patterns: list[URLPattern] = [
     path("t/<slug:slug>/plans/", sections_public.plan_list, name="list"),
+    path("t/<slug:slug>/leaflet/", leaflet_views.leaflet_detail, name="leaflet"),
+    path("t/<slug:slug>/leaflet/leaflet.pdf", leaflet_views.download_leaflet, name="leaflet_file"),
+    path("t/<slug:slug>/leaflet/map.svg", leaflet_views.map_image, name="leaflet_map"),
     path("plans/<slug:slug>/", sections_public.plan_detail, name="plan"),
     path("plans/<slug:slug>/changes/", sections_public.change_list, name="changes"),
     path("s/<str:reference>/", sections_public.section_detail, name="section"),

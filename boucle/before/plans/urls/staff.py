@@ -2,7 +2,9 @@
 
 from django.urls import URLPattern, path
 
+from boucle.before.plans.adoption.views import adopt_plan
 from boucle.before.plans.interview import views as interview_views
+from boucle.before.plans.leaflet.views import edit_leaflet
 from boucle.before.plans.notes.views import staff
 from boucle.before.plans.sections.views import edit, plans
 
@@ -11,7 +13,9 @@ patterns: list[URLPattern] = [
     path("t/<slug:slug>/plans/new/", plans.create_plan, name="new"),
     path("t/<slug:slug>/plans/interview/", interview_views.answer_interview, name="interview"),
     path("t/<slug:slug>/plans/official-risks/", interview_views.add_official_risks, name="official_risks"),
+    path("t/<slug:slug>/leaflet/change/", edit_leaflet, name="leaflet_change"),
     path("plans/<slug:slug>/change/", plans.edit_plan, name="change"),
+    path("plans/<slug:slug>/adopt/", adopt_plan, name="adopt"),
     path("plans/<slug:slug>/open/", plans.open_plan, name="open"),
     path("plans/<slug:slug>/close/", plans.close_plan, name="close"),
     path("plans/<slug:slug>/out/", plans.removed_section_list, name="removed_sections"),

@@ -7,7 +7,6 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Plan
-from boucle.before.plans.sections.command_posts import CommandPost
 from boucle.before.town.enums import StakeType
 from boucle.before.town.exposure import queries as exposure_queries
 from boucle.before.town.models import Entry, HazardZone, Means, Refuge, Stake
@@ -22,16 +21,14 @@ def list_zones(plan: Plan, *, is_staff: bool) -> list[HazardZone]:
     return exposure_queries.list_zones(plan.territory, is_staff=is_staff)
 
 
-def build_map(
-    plan: Plan, zones: Sequence[HazardZone], entries: Iterable[Entry], posts: Iterable[CommandPost] = ()
-) -> PlanMap | None:
+def build_map(town: Territory, zones: Sequence[HazardZone], entries: Iterable[Entry]) -> PlanMap | None:
     """Draw the map. Return None if there is nothing to draw, not even the commune's border."""
-    places = [(post.place, post.label, point) for post in posts if (point := post.locate(plan.territory))] + [
+    places = [
         (str(entry), _describe_kind(entry), (entry.lat, entry.lon))
         for entry in entries
         if isinstance(entry, Refuge | Stake | Means) and entry.lat is not None and entry.lon is not None
     ]
-    return draw_map(plan.territory, [_to_area(zone) for zone in zones], places)
+    return draw_map(town, [_to_area(zone) for zone in zones], places)
 
 
 def _describe_kind(entry: Refuge | Stake | Means) -> str:
@@ -47,13 +44,16 @@ def list_layer_zones(territory: Territory, is_staff: bool) -> list[Area]:
 
 
 def list_layer_places(territory: Territory, is_staff: bool) -> Iterator[Place]:
-    """Yield shelters and sites, but never vulnerable people's homes. The public sees what a public plan shows."""
-    is_public = match_granting([territory.pk], GroupAccess.FIGURES, "town") & presets.IS_PUBLIC
-    is_granted = match_granting([territory.pk], GroupAccess.NAMES, "town")
-    shown = Q(is_retired=False) & (is_public | is_granted if is_staff else is_public)
-    for refuge in Refuge.objects.filter(shown).distinct():
+    """Yield shelters and sites, but never vulnerable people's homes."""
+    for refuge in Refuge.objects.filter(_match_shown(Refuge, territory, is_staff)):
         if refuge.lat is not None and refuge.lon is not None:
             yield refuge.name, _("Planned shelter"), (refuge.lat, refuge.lon)
-    for stake in Stake.objects.filter(shown).exclude(variety=StakeType.VULNERABLE).distinct():
+    for stake in Stake.objects.filter(_match_shown(Stake, territory, is_staff)).exclude(variety=StakeType.VULNERABLE):
         if stake.lat is not None and stake.lon is not None:
             yield stake.name, stake.get_variety_display(), (stake.lat, stake.lon)
+
+
+def _match_shown(model: type[Refuge | Stake], territory: Territory, is_staff: bool) -> Q:
+    is_public = match_granting([territory.pk], GroupAccess.FIGURES, "town") & presets.match_public(model)
+    is_granted = match_granting([territory.pk], GroupAccess.NAMES, "town")
+    return Q(is_public | is_granted if is_staff else is_public, is_retired=False)

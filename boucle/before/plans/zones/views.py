@@ -51,4 +51,4 @@ def _load_map(request: HttpRequest, plan: Plan) -> tuple[list[HazardZone], PlanM
     is_staff = rules.is_staff(plan, request.user)
     zones = drawing.list_zones(plan, is_staff=is_staff)
     whole_plan = content.load_plan_content(plan, is_staff=is_staff)
-    return zones, drawing.build_map(plan, zones, whole_plan.iter_entries(), whole_plan.command_posts)
+    return zones, drawing.build_map(plan.territory, zones, whole_plan.mapped_entries)

@@ -82,8 +82,9 @@ def confirm_holder(
     locking.lock_town(holder.town)
     holder = Holder.objects.select_related("contact", "town").get(pk=holder.pk)
     locking.check_version(queries.format_details(holder), seen)
-    if details is not None:
-        contacts.correct_contact(holder.contact, details, user)
+    is_corrected = details is not None and contacts.correct_contact(holder.contact, details, user)
+    if is_corrected and user is None:
+        Holder.objects.filter(pk=holder.pk).update(is_self_corrected=True)
     Holder.objects.filter(pk=holder.pk).update(checked_on=clock.today(), asked_on=None, has_left=False)
     for model in (Person, Reserve):
         verification.mark_verified(list(model.objects.filter(contact=holder.contact)), user)

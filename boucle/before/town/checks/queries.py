@@ -7,8 +7,8 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from boucle.before.town.checks import engine
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Holder, Register
-from boucle.before.town.records import queries, types
+from boucle.before.town.models import Holder, Person, Register, Reserve
+from boucle.before.town.records import numbers, queries, types
 from boucle.foundation.core import clock
 from boucle.foundation.core.counts import count_together
 from boucle.foundation.core.tokens import TokenSigner
@@ -33,11 +33,16 @@ def _match_pending(town: Territory) -> Q:
 
 
 def select_pending_holders(town: Territory) -> QuerySet[Holder]:
-    return queries.select_current_holders(town).filter(_match_pending(town) | Q(has_left=True))
+    """A number without a name or a role, such as a tractor's, is confirmed with its place or its equipment."""
+    has_role = [Exists(model.objects.filter(contact=OuterRef("contact"))) for model in (Person, Reserve)]
+    is_somebody = ~Q(contact__name="") | has_role[0] | has_role[1]
+    return queries.select_current_holders(town).filter(is_somebody, _match_pending(town) | Q(has_left=True))
 
 
 def select_pending_records(town: Territory, content: str) -> QuerySet[Any]:
     records: QuerySet[Any] = queries.select_records(types.BY_CONTENT[content].model, town).filter(_match_pending(town))
+    if content == Content.DIRECTORY:
+        records = records.exclude(public_phone__in=numbers.NATIONAL_PHONES)
     return records.filter(contact=None) if content in PERSONAL else records
 
 

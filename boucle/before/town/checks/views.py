@@ -56,6 +56,7 @@ def yearly_check(request: MemberRequest, slug: str) -> HttpResponseBase:
     context = {
         "place": town,
         "started_on": queries.find_start(town),
+        "plans": [each for each in town.plans.all() if each.is_rereading_due],
         "holder_count": counts[queries.PEOPLE],
         "is_pending": any(counts.values()),
         "suggestions": findings_queries.list_pending(town),
@@ -70,7 +71,7 @@ def yearly_check(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 
 def _list_rows(town: Territory, content: str) -> list[views.Row]:
-    records = queries.select_pending_records(town, content)[:MAX_SHOWN]
+    records = queries.select_pending_records(town, content).select_related("contact")[:MAX_SHOWN]
     return [views.build_row(each, types.BY_CONTENT[content]) for each in records]
 
 

@@ -8,7 +8,9 @@ from django.utils.translation import gettext as _
 
 from boucle.before.town.importing.row_parser import PHONE_FIELDS, ParsedRow
 from boucle.before.town.models import Entry, Means
+from boucle.before.town.records.queries import identify
 from boucle.foundation.core import phones, text
+from boucle.foundation.core.person_names import Likeness
 from boucle.foundation.files.cells import scalars
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
@@ -38,7 +40,7 @@ def find_correction(entry: Entry, form: Any, given: Mapping[str, str], *, is_sta
         values["public_phone"] = _merge_phones(getattr(entry, "public_phone", ""), form, "public_phone")
     fields = {name: value for name, value in values.items() if getattr(entry, name) != value}
     old = {part: getattr(getattr(entry, "contact", None), part, "") for part in CONTACT_PARTS}
-    new = _find_contact_changes(old, form)
+    new = {} if _would_undo_own_correction(entry, form) else _find_contact_changes(old, form)
     if not fields and not new:
         return None
     changes = [(_get_form_name(name), getattr(entry, name), value) for name, value in fields.items()]
@@ -46,6 +48,20 @@ def find_correction(entry: Entry, form: Any, given: Mapping[str, str], *, is_sta
     labels = [_quote_change(form, *each) if is_staff else str(form.fields[each[0]].label) for each in changes]
     note = _("Changed: %(fields)s.") % {"fields": ", ".join(dict.fromkeys(labels))}
     return Correction(entry, fields, ContactDetails(**(old | new)) if new else None, note, is_staff and bool(new))
+
+
+def _would_undo_own_correction(entry: Entry, form: Any) -> bool:
+    """A file has no date, so what somebody said of themselves outranks it. It may still name their successor."""
+    contact = getattr(entry, "contact", None)
+    if contact is None or not _find_contact_changes(vars(contact), form) or not contact.holder.is_self_corrected:
+        return False
+    details = form.get_contact_details()
+    stored, given = (identify(each, form.phone_country) for each in (contact, details))
+    return (
+        not details.name
+        or bool(stored.mobiles & given.mobiles)
+        or stored.spelt.compare(given.spelt) != Likeness.DIFFERENT
+    )
 
 
 def rebase_contact(correction: Correction) -> ContactDetails | None:
@@ -67,6 +83,8 @@ def list_kept_notes(
     For example, an empty phone cell leaves the stored number in place. `mapped` lists the fields that have a column in
     the file.
     """
+    if _would_undo_own_correction(entry, form):
+        return [_("This person corrected their own details: the file does not replace them.")]
     given = form.get_entry_values()
     stored = {name: getattr(entry, name) for name in given} | (correction.fields if correction else {})
     contact = correction.contact if correction and correction.contact is not None else getattr(entry, "contact", None)

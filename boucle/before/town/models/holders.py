@@ -2,6 +2,7 @@
 
 from datetime import date
 
+from django.conf import settings
 from django.db import models
 
 from boucle.foundation.lifecycle.models import Contact
@@ -15,6 +16,9 @@ class Holder(models.Model):
 
     town = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     contact = models.OneToOneField(Contact, models.CASCADE, related_name="holder")
+    account = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
+    is_account_settled = models.BooleanField(default=False)  # staff chose it, or more than a mailbox matched
+    is_self_corrected = models.BooleanField(default=False)  # they corrected their details, which no file then replaces
     added_on = models.DateField()
     checked_on = models.DateField(null=True, blank=True)
     asked_on = models.DateField(null=True, blank=True)  # when a check link was last queued for them

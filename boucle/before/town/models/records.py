@@ -82,7 +82,7 @@ class Risk(Record):
 
 
 class Stake(Record, Addressed):
-    """A site or population at risk, such as a school, a care home or a pumping station."""
+    """A site or population at risk, such as a school, a care home or the crisis team's meeting place."""
 
     TERRITORY_PATHS = ("town",)
 
@@ -111,6 +111,10 @@ class Stake(Record, Addressed):
 
     def __str__(self) -> str:
         return self.name
+
+    @property
+    def name_and_address(self) -> str:
+        return self.name if self.address in self.name else f"{self.name}, {self.address}"
 
 
 class Person(Record):

@@ -14,7 +14,6 @@ from boucle.before.town.models import Entry
 from boucle.before.town.records import queries, succession, types
 from boucle.before.town.records.sets import EntrySet
 from boucle.before.town.records.succession import NameChangeMixin
-from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import PhoneField
@@ -38,6 +37,7 @@ class EntryForm(AddressMixin, NameChangeMixin, forms.ModelForm):  # type: ignore
     help_texts: ClassVar[Mapping[str, Any]] = {}
     rows: ClassVar[Mapping[str, int]] = {}  # height of multi-line fields
     has_conflict = False
+    hides_optional = False
     is_typed = False  # False in an import, which cannot ask the user anything
 
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False)
@@ -106,7 +106,7 @@ class EntryForm(AddressMixin, NameChangeMixin, forms.ModelForm):  # type: ignore
         If the user submits the form again, it overwrites the other edit.
         """
         self.has_conflict = True
-        self.data = {**self.data.dict(), "seen": str(version)}  # type: ignore[attr-defined]  # data is a QueryDict
+        self.data = dict(self.data.items()) | {self.add_prefix("seen"): str(version)}
 
     def clean_point(self) -> tuple[float, float] | None:
         data = self.cleaned_data["point"]
@@ -149,11 +149,15 @@ class EntryForm(AddressMixin, NameChangeMixin, forms.ModelForm):  # type: ignore
             fields["location"] = self.location.with_position(*(data["point"] or (None, None)))
         return fields
 
+    @property
+    def has_chosen_account(self) -> bool:
+        return "member" in self.data and "member" in self.changed_data
+
     def get_contact_details(self) -> ContactDetails | None:
         if not self.type.has_contact:
             return None
         name, phone, email = (text.clean_line(self.cleaned_data[field]) for field in CONTACT_FIELDS)
-        if member := self.cleaned_data.get("member"):
+        if self.has_chosen_account and (member := self.cleaned_data["member"]):
             name = name or fit(Contact, "name", member.name)
             phone = phone or member.phone
             email = email or member.email
@@ -202,9 +206,13 @@ def build_entry_form(entry_set: EntrySet, *args: Any, **options: Any) -> EntryFo
     """Instantiate the form in which a member types one of the set's entries."""
     form: EntryForm = import_string(entry_set.type.form_class)(*args, entry_set=entry_set, **options)
     form.asks_address = form.is_typed = True
-    if entry_set.type.content == Content.DIRECTORY and not options.get("instance"):
+    if entry_set.type.content == Content.DIRECTORY:
+        contact = form.instance.contact
         form.fields["member"] = forms.ModelChoiceField(
-            User.objects.filter(is_active=True, scopes__territory=entry_set.town).distinct().order_by("name"),
+            queries.select_members(entry_set.town),
+            initial=lambda: (
+                queries.select_members(entry_set.town).filter(pk=contact and contact.holder.account_id).first()
+            ),
             label=_("Member of this site"),
             help_text=_("Their name, email address and phone number fill the fields that you leave empty."),
             required=False,

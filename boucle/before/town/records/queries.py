@@ -14,7 +14,8 @@ from boucle.before.town.models import HELD_MODELS, Entry, Held, Holder, Person
 from boucle.before.town.records.types import EntryType
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import Scope, User
-from boucle.foundation.core import identity, phones
+from boucle.foundation.core import phones
+from boucle.foundation.core.identity import Identity
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
 
@@ -61,13 +62,30 @@ def find_contact_by_name(town: Territory, name: str, except_id: int | None) -> C
 
 
 def list_removable_scopes(town: Territory, contact: Contact, by: User) -> list[Scope]:
-    """Return the rights in this town of the account that seems to be this contact's, if `by` may end them."""
-    scopes = list(Scope.objects.filter(territory=town, user__is_active=True).select_related("user"))
-    members = list(dict.fromkeys(scope.user for scope in scopes))
-    accounts = [identity.Identity(each.name, each.phone, each.email, town.country) for each in members]
-    own = identity.Identity(contact.name, contact.phone, contact.email, town.country)
-    matched = {members[index] for index in identity.pair([own], accounts).values()} - {by}
-    return [scope for scope in scopes if scope.user in matched and accounts_rules.can_remove_scope(by, scope)]
+    """Return the rights in this town of the contact's account, if `by` may end them."""
+    account = Holder.objects.filter(contact=contact).values("account")
+    scopes = Scope.objects.filter(territory=town, user__in=account, user__is_active=True).exclude(user=by)
+    return [scope for scope in scopes.select_related("user") if accounts_rules.can_remove_scope(by, scope)]
+
+
+def select_members(town: Territory) -> QuerySet[User]:
+    return User.objects.filter(is_active=True, pk__in=Scope.objects.filter(territory=town).values("user")).order_by(
+        "name", "pk"
+    )
+
+
+def select_members_without_role(town: Territory) -> QuerySet[User]:
+    return select_members(town).exclude(pk__in=select_current_holders(town).exclude(account=None).values("account"))
+
+
+def identify(person: Contact | User | None, country: str) -> Identity:
+    return Identity(person.name, person.phone, person.email, country) if person else Identity("", "", "", country)
+
+
+def pick_phone(person: Identity) -> str:
+    """Return one number, preferably a mobile, since an account holds only one."""
+    number = min(person.mobiles or person.numbers, default="")
+    return phones.format_for_display(number, person.country)
 
 
 def select_current_holders(town: Territory) -> QuerySet[Holder]:

@@ -43,7 +43,7 @@ class NameChangeMixin(forms.BaseForm):
             label=_("A correction, or a successor?"), choices=list(answers.items()), widget=forms.RadioSelect
         )
         # Released forms posted `keeps_details` alone.
-        answer = str(self.data.get("name_change", SUCCESSOR if "keeps_details" in self.data else ""))
+        answer = str(self.data.get(self.add_prefix("name_change"), SUCCESSOR if "keeps_details" in self.data else ""))
         if answer in answers:
             return answer
         self.add_error("name_change", _("The name has changed: say whether this is the same person."))
@@ -59,7 +59,7 @@ class NameChangeMixin(forms.BaseForm):
         if not inherited:
             return
         self.fields["keeps_details"] = forms.BooleanField(label=_("Keep them: they go with the role"), required=False)
-        if "keeps_details" in self.data:
+        if self.add_prefix("keeps_details") in self.data:
             return
         message = _("This was %(name)s’s. Change it, empty it, or tick the box below.") % {"name": old.name}
         for part in inherited:

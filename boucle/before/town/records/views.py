@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from boucle.before.town import registry
 from boucle.before.town.models import Entry, Held
 from boucle.before.town.records import queries
-from boucle.before.town.records.actions import editing, successors
+from boucle.before.town.records.actions import accounts, editing, successors
 from boucle.before.town.records.actions.locking import StaleEntryError
 from boucle.before.town.records.base_form import EntryForm, build_entry_form
 from boucle.before.town.records.sets import EntrySet
@@ -31,6 +31,8 @@ class RemovalForm(ButtonForm):
 def create_entry(request: MemberRequest, entry_set: EntrySet, next_url: str = "", lede: str = "") -> HttpResponse:
     """The "add another" button returns an empty form."""
     form = build_entry_form(entry_set, form_actions.get_post_data(request))
+    if not form.is_bound:
+        form.initial["member"] = request.GET.get("member")
     if (initial := form.build_preview()) is not None:
         return _render_form(request, build_entry_form(entry_set, initial=initial))
     return form_actions.form_page(
@@ -43,14 +45,22 @@ def create_entry(request: MemberRequest, entry_set: EntrySet, next_url: str = ""
     )
 
 
+@transaction.atomic
 def _add_from_form(request: MemberRequest, form: EntryForm) -> Entry:
-    return editing.add_entry(
+    entry = editing.add_entry(
         entry_set=form.entry_set,
         user=request.user,
         fields=form.get_entry_values(),
         contact=form.get_contact_details(),
         form_key=form.cleaned_data["form_key"],
     )
+    _save_account(form, entry)
+    return entry
+
+
+def _save_account(form: EntryForm, entry: Entry) -> None:
+    if form.has_chosen_account:
+        accounts.choose_account(entry=entry, account=form.cleaned_data["member"])
 
 
 def edit_entry(
@@ -72,7 +82,7 @@ def edit_entry(
 def _update_from_form(request: MemberRequest, form: EntryForm, entry: Entry) -> bool:
     """Turn the action's errors into form errors. After an edit conflict, the form can be resubmitted."""
     try:
-        editing.update_entry(
+        saved = editing.update_entry(
             entry_set=form.entry_set,
             entry=entry,
             user=request.user,
@@ -86,6 +96,7 @@ def _update_from_form(request: MemberRequest, form: EntryForm, entry: Entry) -> 
         if isinstance(error, StaleEntryError):
             form.mark_conflict(type(entry)._default_manager.get(pk=entry.pk).version)
         return False
+    _save_account(form, saved)
     successors.end_access(scopes=form.ended_scopes, user=request.user)
     return True
 

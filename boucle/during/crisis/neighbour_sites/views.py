@@ -15,6 +15,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods, require_POST
 
+from boucle.before.town.records.numbers import map_duty_lines
 from boucle.during.crisis import rules
 from boucle.during.crisis.enums import RequestStepKind
 from boucle.during.crisis.models import NeighbourSite, ResourceRequest, Room
@@ -89,7 +90,7 @@ def _take_step(request: HttpRequest, territory: Territory, room: Room | None) ->
 def _build_context(request: HttpRequest, territory: Territory, room: Room | None) -> dict[str, Any]:
     listed = list(NeighbourSite.objects.filter(territory=territory).select_related("source"))
     alerts = queries.list_alerts(listed)
-    find_phone = cache(find_help_phone)
+    find_phone = cache(_find_duty_line)
     rows = [_build_row(each, find_phone) for each in queries.select_requests(territory, room)]
     neighbours = [
         {
@@ -104,6 +105,10 @@ def _build_context(request: HttpRequest, territory: Territory, room: Room | None
     can_decide = accounts_rules.can(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
     can_ask = can_decide and any(site.is_on for site in listed)
     return {"place": territory, "rows": rows, "neighbours": neighbours, "can_decide": can_decide, "can_ask": can_ask}
+
+
+def _find_duty_line(town: Territory) -> str:
+    return map_duty_lines([town.pk]).get(town.pk) or find_help_phone(town)
 
 
 def _build_row(request: ResourceRequest, find_phone: Callable[[Territory], str]) -> dict[str, Any]:

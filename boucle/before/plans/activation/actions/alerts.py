@@ -1,6 +1,7 @@
 """Notify the crisis staff and the people listed in a plan when it is activated."""
 
 from collections.abc import Iterable, Sequence
+from datetime import datetime
 from typing import Any
 
 from django.conf import settings
@@ -12,17 +13,18 @@ from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.activation.recipients import (
     ListedPerson,
     find_own_plan,
-    identify,
     list_crisis_staff,
+    list_mayors,
     list_people,
     list_town_people,
     map_partners,
-    match_accounts,
+    select_bystanders,
 )
 from boucle.before.plans.models import Activation, Measure, Plan, Recipient
+from boucle.before.plans.sections.command_posts import find_meeting_place
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.core.identity import MAILBOX_ONLY, score_match
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions as messages_actions
@@ -58,11 +60,11 @@ def alert_people(*, activation: Activation, measures: Sequence[Measure], measure
     }
     for recipient in recipients:
         if recipient.user is None:
-            recipient.email = _assign_and_alert(recipient, email_context, own_tasks[recipient.pk])
+            recipient.email = _assign_and_alert(recipient, email_context, own_tasks.get(recipient.pk, []))
         elif recipient.user != by:
             if recipient.contact and recipient.contact.email.casefold() not in ("", recipient.user.email.casefold()):
                 # Also email the directory's address: the person may read either mailbox.
-                _assign_and_alert(recipient, email_context, own_tasks[recipient.pk])
+                _assign_and_alert(recipient, email_context, own_tasks.get(recipient.pk, []))
             pages = {"private_path": reverse("plans:board", args=[activation.pk])}
             pages |= {"pack_path": reverse("plans:documents", args=[plan.slug])} if plan else {}
             recipient.email = _send_alert(
@@ -84,45 +86,51 @@ def _create_recipients(
     """
     territory = activation.situation.territory
     call_at = None if activation.situation.nature == Nature.PLANNED else max(activation.started_at, clock.now())
-    members = {
-        user: Recipient(activation=activation, user=user, call_at=call_at)
+    bystanders = set(select_bystanders(plan.place_ids if plan else [territory.pk]))
+    members: dict[int | None, Recipient] = {
+        user.pk: Recipient(activation=activation, user=user, call_at=None if user in bystanders else call_at)
         for user in list_crisis_staff(plan, territory)
     }
-    members[by] = Recipient(activation=activation, user=by, reached_at=clock.now(), reached_by=by)
-    people = list_people(plan) if activation.plan and plan else list_town_people(territory)
-    accounts = match_accounts(people, list(members), territory.country)
+    members[by.pk] = Recipient(activation=activation, user=by, reached_at=clock.now(), reached_by=by)
     listed = []
-    starter = identify(by, territory.country)
-    for index, person in enumerate(people):
+    for person in list_people(plan) if activation.plan and plan else list_town_people(territory):
         roles = sorted({measure.role for measure in measures if person.is_responsible_for(measure)})
-        if index in accounts or person.email or roles or person.is_on_call_list or person.stands_in_for_id:
-            recipient = members.pop(accounts[index]) if index in accounts else Recipient(activation=activation)
+        if person.account_id in members or person.email or roles or person.is_on_call_list or person.stands_in_for_id:
+            recipient = members.pop(person.account_id, None) or Recipient(activation=activation)
             recipient.contact = person.contact
             recipient.function = person.function
             recipient.service_phone = person.service_phone
             recipient.roles = roles
-            if index not in accounts and score_match(person.identify(territory.country), starter) > MAILBOX_ONLY:
-                # This is the user who started the activation.
-                recipient.reached_at = clock.now()
-                recipient.reached_by = by
-            elif (roles or person.is_on_call_list) and recipient.user != by:
+            if (roles or person.is_on_call_list) and recipient.user != by:
                 recipient.call_at = call_at
             listed.append((person, recipient))
-    others = _label_partners(activation, plan, members) if plan else members.values()
+    others = _add_partners(activation, plan, members, call_at) if plan and plan.place_ids[1:] else members.values()
     return Recipient.objects.bulk_create([*(each for _person, each in listed), *others]), listed
 
 
-def _label_partners(activation: Activation, plan: Plan, members: dict[User, Recipient]) -> list[Recipient]:
-    """Leave out the communes that the crisis does not concern, and name by their team those that hide their names."""
-    partners = map_partners(plan, [user for user in members if user != activation.started_by])
-    if not partners:
-        return list(members.values())
-    concerned = set(activation.situation.communes.all()) or set(partners.values())
+def _add_partners(
+    activation: Activation, plan: Plan, members: dict[int | None, Recipient], call_at: datetime | None
+) -> list[Recipient]:
+    """Add the mayors to the members, and keep only the communes that the crisis concerns."""
+    partners = map_partners(plan, [each.user for each in members.values() if each.user and not each.reached_at])
+    called = {user.pk: (members.pop(user.pk), town) for user, town in partners.items()}
+    mayors = []
+    for role in list_mayors(plan):
+        assert role.contact is not None
+        account_id = role.contact.holder.account_id or 0
+        if account_id != activation.started_by_id:
+            recipient, _town = called.pop(account_id, (Recipient(activation=activation, call_at=call_at), role.town))
+            recipient.contact = role.contact
+            recipient.function = fit(Recipient, "function", f"{role.function}, {role.town.name}")
+            mayors.append((recipient, role.town))
+    concerned = set(activation.situation.communes.all())
+    kept = [(each, town) for each, town in (*mayors, *called.values()) if not concerned or town in concerned]
     naming = set(select_granting_ids([plan.territory_id], GroupAccess.NAMES))
-    for user, town in partners.items():
-        if town.pk not in naming:
-            members[user].function = site_gettext("Crisis team, %(town)s") % {"town": town.name}
-    return [each for user, each in members.items() if user not in partners or partners[user] in concerned]
+    for recipient, town in kept:
+        recipient.hides_name = town.pk not in naming
+        if recipient.hides_name and not recipient.function:
+            recipient.function = site_gettext("Crisis team, %(town)s") % {"town": town.name}
+    return [*members.values(), *(each for each, _town in kept)]
 
 
 def _assign_and_alert(
@@ -151,6 +159,7 @@ def _build_email_context(activation: Activation) -> dict[str, Any]:
         "plan": plan.name if plan else "",
         "situation": situation.name,
         "place": situation.territory.name,
+        "meeting_place": find_meeting_place(activation),
         "start": day,
         "is_trial": situation.nature not in PUBLIC_NATURES,
     }

@@ -12,9 +12,11 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.activation import replies
-from boucle.before.plans.activation.recipients import ListedPerson, identify
+from boucle.before.plans.activation.recipients import ListedPerson
 from boucle.before.plans.enums import CallOutAnswer
 from boucle.before.plans.models import Activation, Recipient
+from boucle.before.plans.sections.command_posts import find_meeting_place
+from boucle.before.town.records.queries import identify
 from boucle.foundation.core import clock, identity, phones, text, tokens
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.messages import actions as messages_actions
@@ -209,6 +211,8 @@ def _release_deputies(recipient: Recipient) -> None:
 
 def _format_call(recipient: Recipient, replaced: Recipient | None) -> str:
     call = _("Crisis team activated: %(situation)s.") % {"situation": recipient.activation.situation.name}
+    if place := find_meeting_place(recipient.activation):
+        call += " " + _("Meeting place: %(meeting_place)s.") % {"meeting_place": place}
     return f"{call} " + _("You are asked to replace: %(function)s.") % {"function": replaced} if replaced else call
 
 

@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods
 from boucle.before.plans.activation import duties
 from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.models import Recipient
+from boucle.before.plans.sections.command_posts import find_meeting_place
 from boucle.foundation.situations.views import layout
 from boucle.foundation.tasks import queries as tasks_queries
 
@@ -52,6 +53,7 @@ def answer_call_out(request: HttpRequest, token: str) -> HttpResponseBase:
         "recipient": recipient,
         "situation": situation,
         "is_over": is_over,
+        "meeting_place": find_meeting_place(activation),
         "delays": DELAYS_MINUTES,
         "tasks_path": tasks_path,
         "role_cards": [] if is_over else duties.select_cards(duties.list_role_cards(situation.pk), recipient.roles),

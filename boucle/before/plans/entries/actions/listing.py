@@ -14,7 +14,6 @@ from boucle.before.plans.entries.actions import history
 from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.models import Card, Plan, Section
 from boucle.before.plans.queries import REMOVED_STATES
-from boucle.before.plans.team import actions as team_actions
 from boucle.before.town.enums import EntryVerb
 from boucle.before.town.models import Entry, Person, Record, Reserve
 from boucle.before.town.records import queries as records_queries
@@ -50,11 +49,8 @@ def follow_change(
             and not types.BY_MODEL[type(first)].objects.filter(pk=successor.pk, section__plan=section.plan).exists()
         ):
             _link(section, [successor])
-    has_new_number = verb == EntryVerb.ADDED or "contact" in changed
     for plan in {section.plan for section in listed}:
         actions.invalidate_pages(plan)
-        if has_new_number and any(isinstance(each, Person) and each.contact_id for each in entries):
-            team_actions.queue_phone_copies(plan)
 
 
 def _group_by_section(entries: list[Entry]) -> dict[Section, list[Entry]]:

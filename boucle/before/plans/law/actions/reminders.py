@@ -1,7 +1,7 @@
 """Email reminders of upcoming and overdue deadlines.
 
 A legal deadline gets a reminder 60 days before, 14 days before, and once it has passed. An exercise gets reminders only
-beforehand, and a section review only once it is late. Each run sends a person at most one email.
+beforehand. Each run sends a person at most one email.
 """
 
 from collections import defaultdict
@@ -20,14 +20,14 @@ from django.utils.translation import gettext as _
 from boucle.before.plans import queries
 from boucle.before.plans.enums import Stage
 from boucle.before.plans.law import deadlines
-from boucle.before.plans.models import Exercise, Plan, Reminder, Section
+from boucle.before.plans.models import Exercise, Plan, Reminder
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 
-ReminderKey = tuple[int, str, str, int | None, int | None, date, str]
+ReminderKey = tuple[int, str, str, int | None, date, str]
 FIRST_REMINDER_DAYS, SECOND_REMINDER_DAYS = 60, 14
 BATCH_SIZE = 200  # deadlines per run
 
@@ -40,14 +40,12 @@ class DueItem:
     title: str
     regime: str = ""
     clock: str = ""
-    section: Section | None = None
     exercise: Exercise | None = None
 
     @property
     def key(self) -> ReminderKey:
-        section_id = self.section.pk if self.section else None
         exercise_id = self.exercise.pk if self.exercise else None
-        return (self.plan.pk, self.regime, self.clock, section_id, exercise_id, self.due_on, str(self.stage))
+        return (self.plan.pk, self.regime, self.clock, exercise_id, self.due_on, str(self.stage))
 
 
 def get_reminder_stage(days: int) -> Stage | None:
@@ -59,19 +57,16 @@ def get_reminder_stage(days: int) -> Stage | None:
 
 
 def _list_due_clocks() -> Iterator[DueItem]:
-    for plan in Plan.objects.filter(regimes__isnull=False).distinct().prefetch_related("regimes", "milestones"):
+    for plan in (
+        Plan.objects.filter(regimes__isnull=False, replaced_by=None)
+        .distinct()
+        .prefetch_related("regimes", "milestones")
+    ):
         for deadline in deadlines.compute_deadlines(plan.regimes.all(), plan.milestones.all()):
             if deadline.due_on is None or deadline.is_waiting_period:
                 continue
             if stage := get_reminder_stage(deadline.reading.days):
                 yield DueItem(plan, deadline.due_on, stage, deadline.title, deadline.regime, deadline.code)
-
-
-def _list_late_sections() -> Iterator[DueItem]:
-    sections = Section.objects.filter(queries.APPROVED_SECTIONS).select_related("contribution", "plan", "keeper")
-    for section in sections.order_by("contribution__review_on", "contribution"):
-        if (due_on := section.review_due_on) and due_on < clock.today():
-            yield DueItem(section.plan, due_on, Stage.LATE, section.contribution.title, section=section)
 
 
 def _list_upcoming_exercises() -> Iterator[DueItem]:
@@ -88,14 +83,6 @@ def _list_upcoming_exercises() -> Iterator[DueItem]:
             )
 
 
-def _list_recipients(due: DueItem) -> list[User]:
-    """Return the section's owner if there is an active one, otherwise the coordinators."""
-    keeper = due.section.keeper if due.section else None
-    if keeper is not None and keeper.is_active:
-        return [keeper]
-    return accounts_queries.list_nearest_coordinators(due.plan.territory_id)
-
-
 @dataclass(frozen=True)
 class ClaimedReminder:
     reminder: Reminder
@@ -104,12 +91,10 @@ class ClaimedReminder:
 
 @transaction.atomic
 def send_reminders() -> int:
-    """Email coordinators and section owners about newly due deadlines; return the number of emails."""
+    """Email coordinators about newly due deadlines; return the number of emails."""
     with translation.override(settings.LANGUAGE_CODE):
         claimed_reminders: defaultdict[User, list[ClaimedReminder]] = defaultdict(list)
-        for claimed, people in _claim_reminders(
-            chain(_list_due_clocks(), _list_late_sections(), _list_upcoming_exercises())
-        ):
+        for claimed, people in _claim_reminders(chain(_list_due_clocks(), _list_upcoming_exercises())):
             for person in people:
                 claimed_reminders[person].append(claimed)
         for person, items in claimed_reminders.items():
@@ -119,13 +104,13 @@ def send_reminders() -> int:
 
 def _claim_reminders(due_items: Iterable[DueItem]) -> Iterable[tuple[ClaimedReminder, list[User]]]:
     claimed_count = 0
-    sent_keys = set(Reminder.objects.values_list("plan", "regime", "clock", "section", "exercise", "due_on", "stage"))
+    sent_keys = set(Reminder.objects.values_list("plan", "regime", "clock", "exercise", "due_on", "stage"))
     for due in due_items:
         if due.key in sent_keys:
             continue
         if claimed_count >= BATCH_SIZE:
             return
-        people = _list_recipients(due)
+        people = accounts_queries.list_nearest_coordinators(due.plan.territory_id)
         reminder = _claim_reminder(due) if people else None
         if reminder is not None:
             claimed_count += 1
@@ -138,7 +123,6 @@ def _claim_reminder(due: DueItem) -> Reminder | None:
         plan=due.plan,
         regime=due.regime,
         clock=due.clock,
-        section=due.section,
         exercise=due.exercise,
         due_on=due.due_on,
         stage=due.stage,
@@ -161,11 +145,7 @@ def _send_reminder_email(person: User, items: list[ClaimedReminder]) -> None:
 
 
 def _serialize_deadline(due: DueItem) -> dict[str, Any]:
-    path = (
-        queries.build_section_url(due.section.contribution.reference)
-        if due.section
-        else queries.build_law_url(due.plan)
-    )
+    path = queries.build_law_url(due.plan)
     if due.exercise is not None:
         path = reverse("plans:scenarios", args=[due.plan.slug])
     days = (due.due_on - clock.today()).days
@@ -173,7 +153,6 @@ def _serialize_deadline(due: DueItem) -> dict[str, Any]:
         "title": due.title,
         "place": due.plan.name,
         "path": path,
-        "is_section": due.section is not None,
         "is_late": days < 0,
         "days": abs(days),
     }

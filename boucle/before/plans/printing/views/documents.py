@@ -13,8 +13,10 @@ from boucle.before.plans import queries, rules, views
 from boucle.before.plans.activation import board
 from boucle.before.plans.activation import rules as activation_rules
 from boucle.before.plans.entries.views import detail
+from boucle.before.plans.leaflet import queries as leaflet_queries
+from boucle.before.plans.leaflet.document import build_document
 from boucle.before.plans.models import AdoptedCopy, Plan
-from boucle.before.plans.printing import actions, calls, content, documents, leaflet, packs
+from boucle.before.plans.printing import actions, calls, content, documents, packs
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
@@ -31,18 +33,20 @@ MAX_ROLE_LENGTH = 60
 
 @require_safe
 def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """List a plan's printable documents, including the staff versions for crisis staff."""
+    """Offer the plan, its role packs and the leaflet, in the version that the reader may have."""
     plan = detail.get_readable_plan(request, slug)
     is_staff = request.user.is_authenticated and rules.is_staff(plan, request.user)
     is_partner = not is_staff and rules.is_partner(plan, request.user)
+    is_private = is_staff or is_partner
+    whole_plan = content.load_plan_content(plan, is_staff=is_staff, is_partner=is_partner)
+    saved = leaflet_queries.get_leaflet(plan.territory)
     context = {
         "plan": plan,
-        "partner_version": content.load_plan_content(plan, is_staff=False, is_partner=True) if is_partner else None,
-        "plan_url": queries.build_plan_url(plan),
         "is_staff": is_staff,
+        "whole_plan": whole_plan,
+        "routes": "plans:staff_" if is_private else "plans:",
+        "leaflet": saved if saved.is_public or (is_staff and not whole_plan.is_pics) else None,
         "is_origin_local": urlsplit(settings.ORIGIN).hostname in LOOPBACK_HOSTS,
-        "staff_version": content.load_plan_content(plan, is_staff=True) if is_staff else None,
-        "public_version": content.load_plan_content(plan, is_staff=False),
     }
     response = views.render_plan_page(request, "plans/paper/papers.html", context)
     return page_cache.mark_public_if_anonymous(request, response, plan.territory)
@@ -52,8 +56,10 @@ def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 def download_plan(request: HttpRequest, slug: str, is_staff: bool = False, extension: str = "pdf") -> HttpResponseBase:
     """Download the whole plan as PDF, docx or ODT, in its public or its staff version."""
     whole_plan = load_readable_plan(request, detail.get_plan_or_404(slug), is_staff=is_staff)
-    build = leaflet.build_document if leaflet.is_dicrim(whole_plan.plan) else documents.build_plan_document
-    document = build(whole_plan)
+    if queries.is_replaced_by_public_leaflet(whole_plan.plan):
+        document = build_document(whole_plan.plan.replaced_by)
+    else:
+        document = documents.build_plan_document(whole_plan)
     response = _send_document(request, whole_plan, document, "plan", whole_plan.contacts, extension)
     if whole_plan.is_staff:
         actions.record_printing(whole_plan.plan)
@@ -72,9 +78,10 @@ def download_adopted_copy(request: MemberRequest, slug: str, number: int) -> Htt
 
 @member_view("GET")
 def download_leaflet(request: MemberRequest, slug: str) -> HttpResponseBase:
-    """Download a leaflet for residents, made from the plan's public risks, shelters and zones."""
-    whole_plan = load_readable_plan(request, detail.get_plan_or_404(slug), is_staff=True)
-    return page_cache.mark_private(_build_response(leaflet.build_document(whole_plan), whole_plan.plan, "depliant"))
+    """Download the leaflet of a plan's town."""
+    plan = load_readable_plan(request, detail.get_plan_or_404(slug), is_staff=True).plan
+    document = build_document(leaflet_queries.get_leaflet(plan.territory))
+    return page_cache.mark_private(_build_response(document, plan, "depliant"))
 
 
 @require_safe

@@ -95,9 +95,16 @@ def edit_section(request: MemberRequest, reference: str) -> HttpResponseBase:
         form,
         save=lambda _data: _save_revision(section, user, form),
         success=lambda _saved: _get_saved_message(section, user),
-        next_url=lambda _saved: views.redirect_to_section(section),
+        next_url=_build_return_url(request, section),
         render_form=render_form,
     )
+
+
+def _build_return_url(request: MemberRequest, section: Section) -> str:
+    reference = section.contribution.reference
+    if "adopt" in request.GET:
+        return reverse("plans:adopt", args=[section.plan.slug], fragment=reference)
+    return queries.build_section_url(reference)
 
 
 def _save_revision(section: Section, user: User, form: SectionForm) -> Section:
@@ -109,7 +116,7 @@ def _save_revision(section: Section, user: User, form: SectionForm) -> Section:
 
 def _get_edit_lede(section: Section, user: User) -> str:
     if not section.contribution.is_public:
-        return _("Draft, visible to staff only.")
+        return _("For the crisis staff only")
     if rules.can_manage(section.plan, user):
         return _("Your changes are published immediately. The previous version is kept and can still be viewed.")
     return _("Your changes will be submitted to the coordinators. Until then, the previous text stays online.")
@@ -117,7 +124,7 @@ def _get_edit_lede(section: Section, user: User) -> str:
 
 def _get_saved_message(section: Section, user: User) -> str:
     if not section.contribution.is_public:
-        return _("The draft is saved.")
+        return _("Your changes are saved.")
     if rules.can_manage(section.plan, user):
         return _("The new version is public.")
     return _("Your version is awaiting approval by the coordinators.")
@@ -163,15 +170,12 @@ def publish_section(request: MemberRequest, reference: str) -> HttpResponse:
 
 @member_view("POST")
 def approve_section(request: MemberRequest, reference: str) -> HttpResponse:
-    """Approve a section without publishing it, and go to the next section to review."""
+    """Approve one section, as released pages did, then show the whole plan to adopt."""
     section, user = views.get_managed_section(request, reference)
-    message = _("“%(title)s” is approved.") % {"title": section.contribution.title}
-    if not form_actions.run_with_message(
-        request, message, lambda: actions.approve_section(section=section, user=user, seen=get_seen(request))
-    ):
-        return views.redirect_to_section(section)
-    following = tree.build_tree(section.plan, is_staff=True).find_next_to_review(section)
-    return views.redirect_to_section(following.section) if following else redirect("plans:plan", section.plan.slug)
+    form_actions.run_with_message(
+        request, "", lambda: actions.approve_section(section=section, user=user, seen=get_seen(request))
+    )
+    return redirect("plans:adopt", section.plan.slug)
 
 
 @member_view("POST")

@@ -30,7 +30,7 @@ class OpeningForm(ButtonForm):
 def managed_plan_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's plans with their pending work."""
     place = views.get_coordinated_territory(request, slug)
-    pending = [summary.get_pending_work(plan) for plan in queries.list_territory_plans(place).filter(territory=place)]
+    pending = [summary.get_pending_work(plan) for plan in summary.list_plans_with_counts(place).filter(territory=place)]
     shared = queries.list_territory_plans(place).exclude(territory=place)
     is_started = bool(interview_queries.get_answers(place))
     context = {

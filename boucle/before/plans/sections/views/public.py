@@ -4,17 +4,15 @@ from typing import Any
 
 from django.db.models import F
 from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
 from boucle.before.plans import queries, registry, rules, views
 from boucle.before.plans.entries import access, pooled
-from boucle.before.plans.enums import Mark
 from boucle.before.plans.interview import imported
-from boucle.before.plans.models import Plan, Section
+from boucle.before.plans.models import Leaflet, Plan, Section
 from boucle.before.plans.notes import queries as notes_queries
-from boucle.before.plans.printing import leaflet
-from boucle.before.plans.printing.content import load_plan_content
 from boucle.before.plans.sections import changes, state, summary, tree
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts import rules as accounts_rules
@@ -31,6 +29,7 @@ def plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     place = layout.enter_territory(request, slug)
     plans = [plan for plan in summary.list_plans_with_counts(place) if rules.can_read(plan, request.user)]
     context = {"place": place, "plans": plans, "can_create": accounts_rules.can_coordinate(request.user, place.pk)}
+    context["has_leaflet"] = Leaflet.objects.filter(town=place, is_public=True).exists()
     context["inner_plans"] = queries.list_inner_public_plans(place)
     return page_cache.mark_public_if_anonymous(
         request, views.render_plan_page(request, "plans/list.html", context), place
@@ -42,16 +41,11 @@ def plan_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Show a plan: its purpose, sections and recent changes."""
     plan = views.get_readable_plan(request, slug)
     context = _build_plan_context(request, plan)
-    if not context["is_staff"] and leaflet.is_dicrim(plan):
-        context["leaflet"] = leaflet.build_leaflet(
-            load_plan_content(plan, is_staff=False, is_partner=context["is_partner"])
-        )
-        response = views.render_plan_page(request, "plans/leaflet.html", context)
-        return page_cache.mark_public_if_anonymous(request, response, plan.territory)
+    if not context["is_staff"] and queries.is_replaced_by_public_leaflet(plan):
+        return redirect("plans:leaflet", plan.territory.slug)
     changed = summary.list_recently_changed_sections(plan, context["tree"])
     context |= {
         "can_complete": context["can_manage"] and imported.list_plans(plan.territory).filter(pk=plan.pk).exists(),
-        "can_test": context["can_manage"] and not leaflet.is_dicrim(plan),
         "changed": changed,
         "lede": summary.format_plan_summary(context["tree"], changed),
         "hazards": context["tree"].list_hazard_nodes(),
@@ -164,7 +158,6 @@ def _build_staff_context(request: HttpRequest, section: Section) -> dict[str, An
         "seen": lifecycle_queries.get_version(section.contribution),
         "is_draft": section.contribution.state in (State.PROPOSED, State.RETURNED),
         "is_removed": section.contribution.state in queries.REMOVED_STATES,
-        "is_late": tree.get_review_status(section) in (Mark.LATE, Mark.SOON),
         "ask_url": f"{consult_url}?about={section.contribution.reference}",
     }
 

@@ -1,0 +1,1 @@
+"""Reading a plan on one page, adopting it, and confirming it once a year."""

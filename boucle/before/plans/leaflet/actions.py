@@ -1,0 +1,34 @@
+"""Edit, publish or withdraw a town's leaflet."""
+
+from typing import Any
+
+from django.db import transaction
+
+from boucle.before.plans import actions
+from boucle.before.plans.leaflet import queries
+from boucle.before.town.models import Entry, Person, Refuge, Risk
+from boucle.before.town.records.actions import locking
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import User
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories.models import Territory
+
+
+@transaction.atomic
+def save_leaflet(*, town: Territory, user: User, is_public: bool, text: str | None = None) -> None:
+    accounts_rules.check_coordinate(user, town.pk)
+    locking.lock_town(town)
+    leaflet = queries.get_leaflet(town)
+    leaflet.text = leaflet.text if text is None else text
+    leaflet.is_public = is_public
+    leaflet.is_limited = False
+    leaflet.save()
+    if leaflet.former_plan and not is_public:
+        actions.close_to_public(plan=leaflet.former_plan, user=user)
+    territories_actions.bump_revisions(territory_ids=[town.pk])
+
+
+def follow_records(*, entries: list[Entry], **kwargs: Any) -> None:
+    """The leaflet shows records that no plan need list."""
+    if isinstance(record := entries[0], Risk | Refuge | Person):
+        territories_actions.bump_revisions(territory_ids=[record.town_id])

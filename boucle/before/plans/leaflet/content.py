@@ -1,0 +1,137 @@
+"""The leaflet for residents, on paper and on the web. It holds only what is meant for the public, whoever prints it."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.utils import formats
+from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.before.plans import blanks, hazards
+from boucle.before.plans.entries.presets import ACTIVE_STATES
+from boucle.before.plans.interview import model_text
+from boucle.before.plans.leaflet import queries
+from boucle.before.plans.models import Leaflet, Section
+from boucle.before.plans.zones import drawing
+from boucle.before.town.exposure import queries as exposure_queries
+from boucle.before.town.exposure.queries import describe_unmapped, list_disasters
+from boucle.before.town.models import Disaster, Refuge, Risk
+from boucle.before.town.records import numbers
+from boucle.commons.maps.queries.drawing import PlanMap
+from boucle.foundation.core.text import fold
+from boucle.foundation.documents.blocks import (
+    Block,
+    Card,
+    Drawing,
+    Markdown,
+    Part,
+    Prose,
+)
+from boucle.foundation.territories.models import Territory
+
+OWN_ADVICE = re.compile(r"(?m)^\*\*([^*\n]+)\.\*\* (.+)$")  # "**Inondation.** Montez à l’étage. …"
+HEADING = re.compile(r"(?m)^## +(.+)$")
+PLAN_ADVICE = "Consignes à la population"  # the paragraph of a hazard's section that is addressed to residents
+WAVE = "q5-22 10 0t10 0 10 0 10 0 10 0 10 0 10 0 10 0"
+SIREN = (
+    '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 280 30" fill="none" stroke="#b3261e" stroke-width="2.5">'
+    f'<path d="M2 15{WAVE}m18 0{WAVE}m18 0{WAVE}"/></svg>'
+)
+
+
+@dataclass(frozen=True)
+class LeafletContent:
+    name: str
+    panels: Sequence[Card]
+    signal: Part
+    shelters: Sequence[Refuge]
+    texts: Sequence[Part]
+    numbers: Sequence[Sequence[str]]  # name, number
+    disasters: Sequence[tuple[str, str]]  # kind, how often and when last
+    map: PlanMap | None
+    unmapped: str  # a warning
+
+
+def build_content(saved: Leaflet) -> LeafletContent:
+    """The town's own advice on a risk replaces the general one: first the leaflet's, then its plan's."""
+    town = saved.town
+    groups = hazards.group_risks(queries.select_shown(Risk, saved))
+    planned = {} if saved.is_limited else _map_planned_advice(town)
+    own = {risks[0].label: planned.get(risks[0].hazard, "") for risks in groups} | dict(OWN_ADVICE.findall(saved.text))
+    panels = [_build_panel(risks, own) for risks in groups]
+    shelters = list(queries.select_shown(Refuge, saved))
+    zones = exposure_queries.list_zones(town, is_staff=False)
+    drawn = drawing.build_map(town, zones, shelters)
+    return LeafletContent(
+        name=queries.load_model(town)["name"].format_map(model_text.build_names(town)),
+        panels=panels,
+        signal=_build_signal(town),
+        shelters=shelters,
+        texts=list(_iter_texts(saved.text, {panel.title for panel in panels})),
+        numbers=numbers.list_public_numbers(town),
+        disasters=_summarise_disasters(list_disasters(town)),
+        map=drawn if drawn and (zones or drawn.has_streets) else None,  # not a blank box
+        unmapped=describe_unmapped(town, zones),
+    )
+
+
+def _map_planned_advice(town: Territory) -> dict[str, str]:
+    """Map each hazard to the instructions to residents that the town rewrote in its plan, and approved."""
+    model = model_text.fill(model_text.load("hazards"), model_text.load_country(town)["terms"])
+    sections = Section.objects.filter(plan__territory=town, hazard__in=model, contribution__state__in=ACTIVE_STATES)
+    found = {}
+    for section in sections.select_related("contribution").order_by("-pk"):
+        advice = dict(OWN_ADVICE.findall(section.contribution.text)).get(PLAN_ADVICE, "").strip()
+        if advice and section.is_approved and advice != model[section.hazard].get("advice"):
+            found[section.hazard] = advice
+    return found
+
+
+def _iter_texts(text: str, panel_titles: set[str]) -> Iterator[Part]:
+    text = OWN_ADVICE.sub(lambda it: "" if it[1] in panel_titles else it[0], text)
+    pieces = ["", *HEADING.split(blanks.strip_blanks(text))]
+    for title, body in zip(pieces[::2], pieces[1::2], strict=True):
+        if body.strip():
+            yield Part(title.strip(), blocks=[Prose(Markdown(body.strip()))])
+
+
+def _summarise_disasters(newest_first: Sequence[Disaster]) -> list[tuple[str, str]]:
+    """Count the events of each kind, the most frequent first. Several orders may recognise one event."""
+    labels: dict[str, str] = {}
+    days: defaultdict[str, set[date]] = defaultdict(set)
+    for disaster in newest_first:
+        labels.setdefault(fold(disaster.label), disaster.label)
+        days[fold(disaster.label)].add(disaster.started_on)
+    rows = []
+    for kind in sorted(days, key=lambda kind: -len(days[kind])):
+        values = {"count": len(days[kind]), "month": formats.date_format(max(days[kind]), "F Y")}
+        text = ngettext("%(count)d time, in %(month)s", "%(count)d times, most recently in %(month)s", len(days[kind]))
+        rows.append((capfirst(labels[kind]), text % values))
+    return rows
+
+
+def _build_panel(risks: Sequence[Risk], own: dict[str, str]) -> Card:
+    first = risks[0]
+    advice = hazards.get_advice(first.hazard)
+    others = {each.label.partition(" (")[0]: None for each in risks if each.label != first.label}
+    own_text = blanks.strip_blanks(own.get(first.label, ""))
+    steps = re.split(r"(?<=\w\w[.!]) (?=[A-ZÀ-Ý])", own_text) if own_text else advice.steps
+    consequence = first.consequence or model_text.load("hazards").get(first.hazard, {}).get("consequence", "")
+    detail = " ".join(filter(None, [consequence, " · ".join(others)]))
+    return Card(capfirst(first.label), detail, "", [Markdown(str(step)) for step in steps], advice.icon)
+
+
+def _build_signal(town: Territory) -> Part:
+    if town.country == "BE":  # Belgium has dismantled its national sirens
+        text = _("The authorities warn by SMS, call or email. Sign up at be-alert.be.")
+        return Part("BE-Alert", blocks=[Prose(Markdown(text))])
+    text = _(
+        "Three rising and falling tones of 1 min 41 s: take shelter and listen to the radio. "
+        "A steady tone of 30 s ends the alert."
+    )
+    blocks: list[Block] = [Drawing(SIREN, "", is_framed=False), Prose(Markdown(text))]
+    return Part(_("If the siren sounds"), blocks=blocks, is_unbroken=True)

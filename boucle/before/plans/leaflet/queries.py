@@ -1,0 +1,42 @@
+"""Find a town's leaflet, and the records that it shows."""
+
+from collections import defaultdict
+from typing import TypeVar
+
+from django.db.models import QuerySet
+
+from boucle.before.plans.entries import presets
+from boucle.before.plans.interview import model_text
+from boucle.before.plans.models import Leaflet
+from boucle.before.town.models import Refuge, Risk
+from boucle.before.town.records.queries import select_records
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
+
+R = TypeVar("R", Risk, Refuge)
+
+
+def load_model(town: Territory) -> dict[str, str]:
+    return dict(model_text.load_country(town)["leaflet"])
+
+
+def get_leaflet(town: Territory) -> Leaflet:
+    """A town that has saved none has the model's text."""
+    return Leaflet.objects.filter(town=town).select_related("town").first() or Leaflet(
+        town=town, text=draft_text(town, {})
+    )
+
+
+def draft_text(town: Territory, answers: dict[str, str]) -> str:
+    return str(model_text.fill(load_model(town)["text"], defaultdict(str, answers)))
+
+
+def awaits_publication(town: Territory) -> bool:
+    """Informing residents is the mayors' duty, so a group has no leaflet to publish."""
+    published = Leaflet.objects.filter(town=town, is_public=True, is_limited=False)
+    return town.level == Level.COMMUNE and not published.exists()
+
+
+def select_shown(model: type[R], saved: Leaflet) -> QuerySet[R]:
+    records = select_records(model, saved.town).filter(is_open=True)
+    return records.filter(presets.match_public(model)) if saved.is_limited else records

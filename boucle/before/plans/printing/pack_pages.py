@@ -1,0 +1,65 @@
+"""The pages of a role's pack: where to go, what to do and whom to call, each said once."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from itertools import groupby
+
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from boucle.before.plans.cards import engine as cards_engine
+from boucle.before.plans.printing import annexes, parts
+from boucle.before.plans.printing.content import PlanContent
+from boucle.before.plans.printing.packs import RolePack
+from boucle.foundation.documents.blocks import Block, Card, Markdown, Part, Prose, Table
+
+
+def list_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
+    yield from annexes.list_meeting_parts(whole_plan)
+    yield Part("", blocks=list(_iter_cards(pack)))
+    yield Part(_("Whom to call"), facts=_("In danger? Call 112."), blocks=[_build_calls(whole_plan, pack)])
+    if pack.tasks:
+        yield Part(_("What to do, in order"), blocks=[_build_tasks(pack)])
+    if whole_plan.is_staff:
+        yield from parts.list_site_parts(pack.sites)
+    if pack.messages:
+        yield Part(_("Message templates"), blocks=list(parts.list_message_blocks(pack.messages)))
+    if pack.lists:
+        yield Part(_("Available resources"), blocks=list(parts.list_all_entry_blocks(pack.lists)))
+
+
+def _build_tasks(pack: RolePack) -> Table:
+    """The first task of each section names it."""
+    rows = []
+    for numbered, tasks in groupby(pack.tasks, lambda task: task.numbered):
+        for rank, task in enumerate(tasks):
+            title = "" if rank else f"{numbered.number} {numbered.section}"
+            rows.append((title, parts.format_measure(task.measure), parts.format_timing(task.measure)))
+    return Table("", (_("Section"), _("Measure"), _("When")), rows, is_ticked=True, widths=(5, 11, 3))
+
+
+def _iter_cards(pack: RolePack) -> Iterator[Block]:
+    """The role's general card comes before those that wait for a trigger."""
+    for card in sorted(pack.cards, key=lambda each: bool(each.trigger)):
+        standing = [step for step in card.steps if _is_standing(step)]
+        yield Card(card.title, "", card.trigger, [Markdown(str(step)) for step in card.steps if step not in standing])
+        if standing:
+            yield Prose(Markdown(f"**{_('Throughout the crisis:')}** {' · '.join(standing)}"))
+
+
+def _is_standing(step: str) -> bool:
+    parsed = cards_engine.parse_step(step)
+    return cards_engine.is_standing(parsed["minutes"], parsed["moment"])
+
+
+def _build_calls(whole_plan: PlanContent, pack: RolePack) -> Block:
+    if not whole_plan.is_staff:
+        notice = _("Telephone numbers are not public: they are in the crisis team’s version of this pack.")
+        return Prose(Markdown(notice))
+    team = [row for link in pack.chain for row in link.rows]
+    functions: defaultdict[tuple[str, str], dict[str, None]] = defaultdict(dict)  # by name and numbers
+    for each in map(parts.build_person, (*pack.services, *team, *pack.people)):
+        functions[each.name or each.affiliation, "\n".join(each.phones)][each.function] = None
+    rows = [(" · ".join(own), *person) for person, own in functions.items()]
+    rows += [(name, "", phone) for name, phone in whole_plan.partner_lines]
+    return Table("", (_("Function"), pgettext("entry", "Name"), _("Phone")), rows, widths=(10, 5, 4))

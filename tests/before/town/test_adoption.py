@@ -1,0 +1,169 @@
+"""From the questionnaire to an adopted plan and a published leaflet, skipping everything optional."""
+
+from datetime import timedelta
+from importlib import import_module
+
+import pytest
+from django.apps import apps
+from django.db import connection
+from django.test import Client
+from django.urls import reverse
+
+from boucle.before.plans import actions
+from boucle.before.plans.activation.actions import call_out
+from boucle.before.plans.law.actions import reminders
+from boucle.before.plans.models import Interview, Leaflet, Plan
+from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.plans.sections.command_posts import list_command_posts
+from boucle.before.town.checks import actions as checks_actions
+from boucle.before.town.models import HazardZone, Holder, Person, Refuge, Stake
+from boucle.before.town.records.actions import accounts as links
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.site.queries import list_risks
+from tests.before.plans.entries_import_helpers import run_import
+from tests.before.plans.interview_helpers import get_verdicts
+from tests.before.plans.village_helpers import get, read_pdf
+from tests.before.town.conftest import ANSWERS
+from tests.factories import accounts, plan_active, plans
+from tests.roles import read_main
+
+
+def adopt(village, **changes):
+    return village.submit(reverse("plans:adopt", args=[village.plan.slug]), **changes)
+
+
+def test_six_submissions_adopt_a_private_plan_and_publish_only_its_leaflet(empty_village):
+    village, visitor = empty_village, Client()
+    roles = ANSWERS["roles"] | {"deputy-contact_name": "Eva Blanc", "deputy-contact_phone": "06 39 98 00 06"}
+    village.answer(ANSWERS | {"roles": roles, "places": ANSWERS["places"] | {"shelter2-name": "Gymnase"}})
+    assert len(ANSWERS) == 5 and Person.objects.exclude(contact=None).count() == Person.objects.count() == 7
+    assert adopt(village).status_code == 302
+    plan, home = Plan.objects.get(), f"/t/{village.place.slug}/"
+    assert not any(
+        each.has_blanks or not each.is_approved or each.contribution.is_public for each in plan.sections.all()
+    )
+    assert visitor.get(f"/plans/{plan.slug}/").status_code == 404
+    leaflet = read_main(visitor.get(f"{home}leaflet/")).text
+    assert [
+        each
+        for each in ("Inondation", "Salle des fêtes", "Gymnase", "Ferrand", "Camping", "Mesures de")
+        if each in leaflet
+    ] == ["Inondation", "Salle des fêtes", "Gymnase"]
+    assert [each.leaflet_slug for each in list_risks(village.place)] == [village.place.slug]
+    assert "Adopté le" in village.client.get(f"{home}plans/work/").text
+    assert all("Adopté le" in page and "Projet" not in page for page in read_pdf(get(plan, "staff/plan.pdf")))
+    assert get_verdicts(plan)["risks-department"] == "missing"
+    pack = read_pdf(get(plan, "staff/role.pdf?role=Maire"))
+    assert len(pack) <= 2 and " ".join(pack).count("06 39 98 00 02") == 1
+
+
+@pytest.mark.parametrize("changes", [{"seen": 1}, {"on": "2099-01-01"}])
+def test_a_refused_adoption_approves_and_publishes_nothing(village, changes):
+    assert adopt(village, **changes).status_code == 422
+    assert not village.plan.sections.exclude(reviewed_on=None).exists() and not Leaflet.objects.get().is_public
+
+
+def test_a_year_later_there_is_one_deadline_and_one_button(village):
+    adopt(village, publishes_leaflet=False)
+    assert not Leaflet.objects.get().is_public
+    with clock.freeze(clock.now() + timedelta(days=370)):
+        reminders.send_reminders()
+        assert village.plan.reminders.count() == 1
+        assert village.client.get(village.url("check")).context["plans"] == [village.plan]
+        adopt(village, confirm="1")
+        assert not village.plan.is_rereading_due and village.plan.milestones.count() == 1
+        adopt(village)
+        assert [each.type for each in village.plan.milestones.all()] == ["revised", "adopted"]
+
+
+def test_the_command_post_is_an_exposed_place_and_the_call_out_names_it(village):
+    Stake.objects.filter(variety="post").update(lat=45.731, lon=4.909)
+    ring = [[4.905, 45.73], [4.91, 45.73], [4.91, 45.736], [4.905, 45.73]]
+    HazardZone.objects.create(
+        town=village.place, name="Crue", hazard="flood", geometry={"type": "MultiPolygon", "coordinates": [[ring]]}
+    )
+    assert get(village.plan, "adopt/").context["gaps"][0].title.endswith("Mairie")
+    mayor = plan_active.activation(village.plan.scenarios.first()).recipients.get(function="Maire")
+    assert call_out._format_call(mayor, None).endswith("Mairie.")
+
+
+def test_a_step_edits_the_list_and_may_be_sent_twice(village):
+    url, hall = village.step("places"), Refuge.objects.get()
+    data = village.fill(url, **{f"shelter_{hall.pk}-seats": 80, "shelter1-name": "Gymnase"})
+    assert [village.client.post(url, data).status_code for _ in range(2)] == [302, 302]
+    assert list(Refuge.objects.values_list("name", "seats")) == [("Salle des fêtes", 80), ("Gymnase", None)]
+
+
+def test_roles_sent_twice_keep_their_numbers(empty_village):
+    url = empty_village.step("roles")
+    data = empty_village.fill(url, **ANSWERS["roles"])
+    assert [empty_village.client.post(url, data).status_code for _ in range(2)] == [302, 302]
+    assert (Holder.objects.count(), Person.objects.filter(contact__phone__gt="").count()) == (3, 6)
+
+
+def test_a_stale_step_undoes_nothing_and_saves_nothing(village):
+    url = village.step("roles")
+    stale = village.fill(url, **{"deputy-contact_name": "Eva Blanc"})
+    village.edit("directory", village.role("Maire"), contact_phone="06 39 98 00 77")
+    page = village.client.post(url, stale)
+    assert page.status_code == 422 and "06 39 98 00 77" in page.text and "Eva Blanc" in page.text
+    assert Person.objects.count() == 6
+
+
+def test_an_interview_left_by_an_earlier_release_resumes_with_its_answers(empty_village):
+    answers = {
+        "risks": {"hazards": ["heat"], "local": ""},
+        "team": {"person1_name": "Anne Roy", "person1_phone": "06 39 98 00 01", "person5_name": "Luc Gay"},
+        "roles": {"director": "person1", "coordinator": "person1", "deputy": ""},
+        "places": {"meeting": "Mairie", "shelter4_name": "Gymnase", "shelter4_seats": 80, "shelter1_seats": None},
+    }
+    Interview.objects.create(territory=empty_village.place, answers=answers, updated_at=clock.now())
+    empty_village.answer({})
+    assert {each.contact.name for each in Holder.objects.all()} == {"Anne Roy", "Luc Gay"}
+    assert [(each.name, each.seats) for each in empty_village.leaflet.shelters] == [("Gymnase", 80)]
+
+
+def test_an_old_spreadsheet_keeps_an_own_correction_but_may_name_a_successor(village):
+    own = ContactDetails(name="Odile Ferrand", phone="06 39 98 00 77")
+    checks_actions.confirm_holder(holder=village.holder(own.name), user=None, details=own)
+    directory = village.plan.sections.get(content="directory")
+    run_import(directory, "Fonction;Nom;Portable\nMaire;Odile Ferrand;06 39 98 00 01\n")
+    assert village.role("Maire").contact.phone == own.phone
+    run_import(directory, "Fonction;Nom;Portable\nMaire;Luc Roy;06 39 98 00 05\n")
+    assert Person.objects.filter(function="Maire", contact__name="Luc Roy").exists()
+
+
+def test_staff_say_whose_account_it_is_and_nothing_guesses_again(village):
+    member = accounts.coordinator(village.place)
+    village.edit("directory", village.role("Maire"), member=member.pk)
+    assert village.holder("Odile Ferrand").account == member
+    assert list(village.client.get(village.url("list", "directory")).context["other_members"]) == [village.user]
+    village.edit("directory", village.role("Maire"), member="")
+    links.link_accounts(village.place)
+    assert village.holder("Odile Ferrand").account is None
+
+
+def test_the_upgrade_keeps_a_dicrims_text_and_publishes_nothing_new(village):
+    Leaflet.objects.all().delete()
+    Stake.objects.filter(variety="post").delete()
+    text = "- **Lieu de réunion** : Salle du conseil\n- **Lieu de repli** : [à compléter]"
+    sections_actions.add_section(plan=village.plan, user=village.user, title="PCC", text=text)
+    old = plans.plan(village.place, user=village.user)
+    actions.set_regime(plan=old, user=village.user, code="dicrim", version=clock.today())
+    plans.section(old, title="Nos risques", text="Le quai a été noyé en 1982.", content="risks")
+    plans.draft(old, title="Accueil", text="Brouillon secret", content="refuges")
+    import_module("boucle.before.plans.migrations.0031_facts_from_text").convert(apps, connection.schema_editor())
+    page = Client().get(f"/plans/{old.slug}/", follow=True).text
+    assert [each in page for each in ("noyé en 1982", "Inondation", "secret", "Salle des fêtes")] == [
+        True,
+        True,
+        False,
+        False,
+    ]
+    assert old.name not in village.client.get(f"/t/{village.place.slug}/plans/work/").text
+    assert [(each.name_and_address, each.is_open) for each in list_command_posts(village.place, village.plan)] == [
+        ("Salle du conseil", False)
+    ]
+    adopt(village)
+    assert len(village.leaflet.shelters) == 1
