@@ -1,7 +1,6 @@
 """A village's plan, made by the questionnaire: what its page says, and what it prints."""
 
 import io
-import re
 import zipfile
 from datetime import timedelta
 from typing import Any
@@ -207,8 +206,7 @@ def test_the_docx_has_a_cover_then_contents(pcs: Plan) -> None:
     xml = zipfile.ZipFile(io.BytesIO(get(pcs, "staff/plan.docx").content)).read("word/document.xml").decode()
     cover, contents, _body = xml.split("<w:pageBreakBefore/>", 2)
     assert pcs.name in cover and "Annuaire" not in cover
-    assert 'TOC \\o "1-3"' in contents and "3 Annuaire de crise" in contents
-    assert re.findall(r'fldCharType="(\w+)"', contents) == ["begin", "separate", "end"]
+    assert "PAGEREF" in contents and "3 Annuaire de crise" in contents
 
 
 def test_every_risk_has_its_scenario_alert_and_advice(pcs: Plan) -> None:

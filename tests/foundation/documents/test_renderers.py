@@ -86,3 +86,17 @@ def test_a_brief_shortens_its_lists_to_two_pages_and_counts_what_is_left_out(doc
     pages = PdfReader(io.BytesIO(send_document(replace(document, parts=parts, layout="brief"), "a").content)).pages
     text = " ".join(" ".join(page.extract_text() for page in pages).split())
     assert len(pages) == 2 and text.count(f"site : {30 - text.count('Rappeler') // 5}") == 5
+
+
+def read_body(document: Document, extension: str) -> str:
+    archive = zipfile.ZipFile(io.BytesIO(send_document(document, "a", extension).content))
+    return archive.read({"odt": "content.xml", "docx": "word/document.xml"}[extension]).decode()
+
+
+@pytest.mark.parametrize(("extension", "reference"), [("odt", r'ref-name="(\w+)'), ("docx", r"PAGEREF (\w+)")])
+def test_contents_give_each_headings_page_and_a_card_names_its_role_once(document, extension, reference):
+    card = Part("Fiches", blocks=[blocks.Card("Maire", "Maire · Direction", "", [])])
+    xml = read_body(replace(document, layout="plan", parts=[*document.parts, card]), extension)
+    bookmarks = re.findall(r'bookmark[^>]*:name="(\w+)', xml)
+    assert re.findall(reference, xml) == bookmarks and len(set(bookmarks)) == 4
+    assert ">Maire · Direction<" in xml

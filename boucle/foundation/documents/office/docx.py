@@ -21,6 +21,7 @@ FOOTER = (
     '<w:p><w:pPr><w:pStyle w:val="Number"/></w:pPr>'
     '<w:fldSimple w:instr="PAGE"><w:r><w:t>1</w:t></w:r></w:fldSimple></w:p>'
 )
+PAGE_TAB = f'<w:tabs><w:tab w:val="right" w:leader="dot" w:pos="{flow.CONTENTS_WIDTH_PT * 20}"/></w:tabs>'
 RELATED_PARTS = ("styles", "header", "footer", "settings", "fontTable")
 FONT_KEY = uuid.UUID("6f1c2b7e-3d54-4a89-9c10-5e8b7a4d2f63")  # any value will do
 TWIPS_PER_CM = 567
@@ -87,18 +88,22 @@ def _format_item(item: Text | Grid | Contents, width: int, pictures: list[Pictur
 
 
 def _format_contents(contents: Contents) -> str:
-    """Write a TOC field whose stored result is the list of headings."""
-    begin, separate, end = (f'<w:r><w:fldChar w:fldCharType="{mark}"/></w:r>' for mark in ("begin", "separate", "end"))
-    code = f'<w:r><w:instrText xml:space="preserve">TOC \\o "1-{flow.MAX_CONTENTS_LEVEL}" \\h</w:instrText></w:r>'
-    lines = "".join(_format_paragraph(line, []) for line in contents.lines)
-    opened = lines.replace("</w:pPr>", f"</w:pPr>{begin}{code}{separate}", 1)
-    return f"{opened.removesuffix('</w:p>')}{end}</w:p>"
+    """There is no TOC field, because LibreOffice does not compute the page references inside one."""
+    return "".join(
+        f'<w:p><w:pPr><w:pStyle w:val="TOC{level}"/></w:pPr>'
+        f'<w:hyperlink w:anchor="{bookmark}">{_format_span(Span(title))}</w:hyperlink><w:r><w:tab/></w:r>'
+        f'<w:fldSimple w:instr="PAGEREF {bookmark} \\h" w:dirty="true"><w:r><w:t/></w:r></w:fldSimple></w:p>'
+        for title, level, bookmark in contents.lines
+    )
 
 
 def _format_paragraph(text: Text, pictures: list[Picture]) -> str:
     runs = "".join(
         _format_span(each) if isinstance(each, Span) else _add_picture(each, pictures) for each in text.spans
     )
+    if text.bookmark:
+        identity = f'w:id="{text.bookmark.removeprefix("part")}"'
+        runs = f'<w:bookmarkStart {identity} w:name="{text.bookmark}"/>{runs}<w:bookmarkEnd {identity}/>'
     return (
         f'<w:p><w:pPr><w:pStyle w:val="{text.style}"/>{"<w:pageBreakBefore/>" * text.begins_page}</w:pPr>{runs}</w:p>'
     )
@@ -156,7 +161,7 @@ def _format_styles(language: str) -> str:
         styles.append(
             f'<w:style w:type="paragraph" w:default="{int(name == "Normal")}" w:styleId="{name}">'
             f'<w:name w:val="{" ".join(builtin_name.split())}"/>'
-            f"<w:qFormat/><w:pPr>{'<w:keepNext/>' * style.keeps_with_next}"
+            f"<w:qFormat/><w:pPr>{'<w:keepNext/>' * style.keeps_with_next}{PAGE_TAB * name.startswith('TOC')}"
             f'<w:spacing w:before="{280 * style.is_bold}" w:after="{style.space_after * 20}"/>'
             f'<w:ind w:left="{style.indent * 20}"/><w:jc w:val="{style.align}"/>{outline}</w:pPr>'
             f'<w:rPr>{font}{"<w:b/>" * style.is_bold}<w:color w:val="{style.colour}"/>'

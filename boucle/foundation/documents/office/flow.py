@@ -17,6 +17,7 @@ from boucle.foundation.documents.blocks import Document
 MAX_HEADING_LEVEL = 6
 MAX_CONTENTS_LEVEL = 3
 MARGIN_CM, DRAWING_WIDTH_CM, QR_WIDTH_CM, ICON_WIDTH_CM, LOGO_HEIGHT_CM = 2, 16, 2.6, 0.8, 1.5
+CONTENTS_WIDTH_PT = 481  # A4, less its margins
 LINE_HEIGHT_MM = 9
 MAX_ROW_LINES = 30
 PAGE_SIZES_CM = {"landscape": (29.7, 21.0), "board": (42.0, 29.7)}
@@ -46,6 +47,7 @@ class Text:
     spans: Sequence[Span | Picture]
     style: str = "Normal"  # a key of STYLES
     begins_page: bool = False
+    bookmark: str = ""
 
 
 @dataclass(frozen=True)
@@ -90,9 +92,9 @@ class Grid:
 
 @dataclass(frozen=True)
 class Contents:
-    """A table of contents. Only a word processor knows the page numbers: it adds them when it updates the table."""
+    """A table of contents. Only a word processor knows the page numbers: each is a field that it fills in."""
 
-    lines: Sequence[Text]
+    lines: Sequence[tuple[str, int, str]]  # title, level, bookmark
 
 
 class Style(NamedTuple):
@@ -151,8 +153,8 @@ def list_items(paper: Document) -> Iterator[Item | Contents]:
     if has_cover:
         yield from _list_contents(paper)
     is_page_ended = has_cover
-    for part in paper.parts:
-        items = list(_convert_part(part, has_headings=paper.layout == "booklet"))
+    for index, part in enumerate(paper.parts):
+        items = list(_convert_part(part, f"part{index}", has_headings=paper.layout == "booklet"))
         if is_page_ended or part.begins_page:
             if items and isinstance(items[0], Text):
                 items[0] = replace(items[0], begins_page=True)
@@ -163,7 +165,7 @@ def list_items(paper: Document) -> Iterator[Item | Contents]:
 
 
 def _join(*texts: str) -> str:
-    return " · ".join(filter(None, texts))
+    return " · ".join(dict.fromkeys(filter(None, texts)))
 
 
 def _list_opening(paper: Document) -> Iterator[Text]:
@@ -180,10 +182,14 @@ def _list_opening(paper: Document) -> Iterator[Text]:
 
 
 def _list_contents(paper: Document) -> Iterator[Text | Contents]:
-    listed = [part for part in paper.parts if part.title and part.depth <= MAX_CONTENTS_LEVEL]
+    listed = [
+        (f"{part.number} {part.title}".strip(), part.depth, f"part{index}")
+        for index, part in enumerate(paper.parts)
+        if part.title and part.depth <= MAX_CONTENTS_LEVEL
+    ]
     if listed:
         yield Text([Span(_("Contents"))], "TOCHeading", begins_page=True)
-        yield Contents([Text([Span(f"{part.number} {part.title}".strip())], f"TOC{part.depth}") for part in listed])
+        yield Contents(listed)
 
 
 def _draw(svg: str, description: str, width_cm: float) -> Picture:
@@ -199,9 +205,13 @@ def _convert_photo(photo: blocks.Photo) -> Picture:
     return _build_picture(photo.load_jpeg(), photo.description, photo.width_cm)
 
 
-def _convert_part(part: blocks.Part, *, has_headings: bool) -> Iterator[Item]:
+def _convert_part(part: blocks.Part, bookmark: str, *, has_headings: bool) -> Iterator[Item]:
     if part.title:
-        yield Text([Span(f"{part.number} {part.title}".strip())], f"Heading{min(part.depth, MAX_HEADING_LEVEL)}")
+        yield Text(
+            [Span(f"{part.number} {part.title}".strip())],
+            f"Heading{min(part.depth, MAX_HEADING_LEVEL)}",
+            bookmark=bookmark,
+        )
     if note := _join(_("Draft") if part.is_draft else "", part.marks, part.facts):
         yield Text([Span(note)], "Note")
     for block in part.blocks:
@@ -253,7 +263,7 @@ def _convert_block(block: blocks.Block) -> Iterator[Item]:
 
 
 def _convert_card(card: blocks.Card) -> Iterator[Item]:
-    title: list[Span | Picture] = [Span(_join(card.title, card.role))]
+    title: list[Span | Picture] = [Span(_join(card.title, *card.role.split(" · ")))]
     if card.icon:
         title[:0] = [_draw(documents_pdf.render_icon_svg(card.icon), "", ICON_WIDTH_CM), Span("\u00a0")]
     yield Text(title, "Caption")

@@ -19,6 +19,10 @@ ROOT_ATTRIBUTES = (
 )
 MEDIA_TYPES = {"png": "image/png", "jpeg": "image/jpeg", "ttf": "application/x-font-ttf", "xml": "text/xml"}
 FOOTER = '<text:p text:style-name="Number"><text:page-number text:select-page="current"/></text:p>'
+PAGE_TAB = (
+    '<style:tab-stops><style:tab-stop style:position="{}pt" style:type="right" style:leader-style="dotted"'
+    ' style:leader-text="."/></style:tab-stops>'
+)
 SPAN_STYLES = {"strong": 'fo:font-weight="bold"', "em": 'fo:font-style="italic"'}
 
 
@@ -107,6 +111,8 @@ def _format_paragraph(text: Text, files: dict[str, bytes]) -> str:
     content = "".join(
         _format_span(each) if isinstance(each, Span) else _add_picture(each, files) for each in text.spans
     )
+    if text.bookmark:
+        content = f'<text:bookmark text:name="{text.bookmark}"/>{content}'
     style = text.style + "Break" * text.begins_page
     if text.style.startswith("Heading"):
         return f'<text:h text:style-name="{style}" text:outline-level="{text.style[-1]}">{content}</text:h>'
@@ -120,7 +126,12 @@ def _format_contents(contents: Contents) -> str:
         "<text:index-entry-page-number/></text:table-of-content-entry-template>"
         for level in range(1, flow.MAX_CONTENTS_LEVEL + 1)
     )
-    lines = "".join(_format_paragraph(line, {}) for line in contents.lines)
+    lines = "".join(
+        f'<text:p text:style-name="TOC{level}"><text:a xlink:type="simple" xlink:href="#{bookmark}">'
+        f"{_format_span(Span(title))}<text:tab/>"
+        f'<text:bookmark-ref text:reference-format="page" text:ref-name="{bookmark}"/></text:a></text:p>'
+        for title, level, bookmark in contents.lines
+    )
     return (
         '<text:table-of-content text:name="Contents">'
         f'<text:table-of-content-source text:outline-level="{flow.MAX_CONTENTS_LEVEL}">{templates}'
@@ -167,7 +178,9 @@ def _format_styles(language: str) -> str:
         f'<style:style style:name="{name}" style:family="paragraph"><style:paragraph-properties'
         f' fo:margin-top="{14 * style.is_bold}pt" fo:margin-bottom="{style.space_after}pt"'
         f' fo:margin-left="{style.indent}pt" fo:text-align="{style.align}"'
-        f' fo:keep-with-next="{"always" if style.keeps_with_next else "auto"}"/>'
+        f' fo:keep-with-next="{"always" if style.keeps_with_next else "auto"}">'
+        f"{PAGE_TAB.format(flow.CONTENTS_WIDTH_PT - style.indent) * name.startswith('TOC')}"
+        "</style:paragraph-properties>"
         f'<style:text-properties style:font-name="{flow.FONT}" fo:color="#{style.colour}" fo:language="{language}"'
         f' fo:font-size="{style.size}pt" {SPAN_STYLES["strong"] * style.is_bold}/></style:style>'
         for name, style in flow.STYLES.items()
