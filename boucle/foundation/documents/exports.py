@@ -10,6 +10,8 @@ from typing import Any, Literal
 import orjson
 import typst
 
+from boucle.foundation.documents import phone_numbers
+
 BASE_TEMPLATE = Path(__file__).parent / "templates" / "documents" / "base.typ"
 FONTS_DIR = Path(__file__).parent / "data" / "fonts"  # the interface's font: Typst cannot read its WOFF2 file
 
@@ -35,7 +37,7 @@ def _compile(
             shutil.copy(source, folder)
         for name, data in (files or {}).items():
             Path(folder, name).write_bytes(data)
-        inputs = {"content": orjson.dumps(content).decode()}
+        inputs = {"content": orjson.dumps(content).decode(), "phone": phone_numbers.TYPST_PATTERN}
         result = typst.compile(
             f"{folder}/{template.name}", root=folder, font_paths=_load_fonts(), sys_inputs=inputs, format=output
         )

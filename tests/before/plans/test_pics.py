@@ -92,7 +92,7 @@ def read_section(client: Client, section: Section) -> str:
 
 def read_docx(client: Client, plan: Plan, route: str = "plans:staff_plan_docx") -> str:
     body = client.get(reverse(route, args=[plan.slug])).getvalue()
-    return zipfile.ZipFile(io.BytesIO(body)).read("word/document.xml").decode()
+    return zipfile.ZipFile(io.BytesIO(body)).read("word/document.xml").decode().replace("\u00a0", " ")
 
 
 def find_leaks(text: str, secrets: tuple[str, ...]) -> list[str]:

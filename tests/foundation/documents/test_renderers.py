@@ -100,3 +100,28 @@ def test_contents_give_each_headings_page_and_a_card_names_its_role_once(documen
     bookmarks = re.findall(r'bookmark[^>]*:name="(\w+)', xml)
     assert re.findall(reference, xml) == bookmarks and len(set(bookmarks)) == 4
     assert ">Maire · Direction<" in xml
+
+
+@pytest.mark.parametrize(
+    "number",
+    [
+        "04 65 71 00 01",
+        "04-65-71-00-01",
+        "0 800 47 33 33",
+        "04/200 00 15",
+        "0470 12 34 56",
+        "+32 (0)4 200 00 15",
+        "+44 20 7946 0958",
+        "116 117",
+    ],
+)
+def test_a_phone_number_is_never_broken(document, number):
+    text = " ".join(f"{'a' * length} {number}" for length in range(1, 21))
+    table = blocks.Table("", ("", ""), [(number, "Mairie")], widths=(1, 30))
+    document = replace(document, parts=[Part("", blocks=[blocks.Paragraph(text), blocks.Prose(Markdown(text)), table])])
+    pages = PdfReader(io.BytesIO(send_document(document, "a").content)).pages
+    assert sum(page.extract_text().count(number) for page in pages) == 41
+    odt, docx = (read_body(document, extension) for extension in ("odt", "docx"))
+    unbreakable = number.replace(" ", "\u00a0").replace("-", "\u2011")
+    assert odt.count(unbreakable) == docx.count(unbreakable) == 41
+    assert float(re.findall(r'column-width="(.*?)cm', odt)[0]) > len(number) / 6

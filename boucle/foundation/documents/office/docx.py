@@ -6,6 +6,7 @@ import zipfile
 from html import escape
 
 from boucle.foundation.core.text import NOT_XML
+from boucle.foundation.documents import phone_numbers
 from boucle.foundation.documents.blocks import Document
 from boucle.foundation.documents.office import flow
 from boucle.foundation.documents.office.flow import Contents, Grid, Picture, Span, Text
@@ -110,7 +111,10 @@ def _format_paragraph(text: Text, pictures: list[Picture]) -> str:
 
 
 def _format_span(span: Span) -> str:
-    lines = (f'<w:t xml:space="preserve">{escape(line)}</w:t>' for line in span.text.split("\n"))
+    lines = (
+        f'<w:t xml:space="preserve">{escape(line)}</w:t>'
+        for line in phone_numbers.make_unbreakable(span.text).split("\n")
+    )
     return f"<w:r>{RUN_PROPERTIES[span.style]}{'<w:br/>'.join(lines)}</w:r>"
 
 
@@ -118,7 +122,8 @@ def _format_table(grid: Grid, width: int) -> str:
     sides = ["bottom", "insideH"] + ["insideV"] * grid.has_column_rules
     borders = "".join(f'<w:{side} w:val="single" w:sz="4" w:color="{flow.HAIR}"/>' for side in sides)
     padding = "".join(f'<w:{side} w:w="70" w:type="dxa"/>' for side in ("top", "left", "bottom", "right"))
-    columns = "".join(f'<w:gridCol w:w="{round(width * share)}"/>' for share in grid.shares)
+    shares = grid.list_shares(width / TWIPS_PER_CM)
+    columns = "".join(f'<w:gridCol w:w="{round(width * share)}"/>' for share in shares)
     height = f'<w:trHeight w:val="{grid.row_height_mm * TWIPS_PER_CM // 10}"/>'
     keep = "" if grid.has_tall_rows else "<w:cantSplit/>"
     shading = f'<w:tcPr><w:shd w:val="clear" w:fill="{flow.TINT}"/></w:tcPr>'

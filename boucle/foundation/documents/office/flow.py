@@ -3,13 +3,14 @@
 import io
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import zip_longest
 from typing import Any, NamedTuple
 
 from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
 from PIL import Image
 
-from boucle.foundation.documents import blocks, exports, registry
+from boucle.foundation.documents import blocks, exports, phone_numbers, registry
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import pdf as documents_pdf
 from boucle.foundation.documents.blocks import Document
@@ -20,6 +21,7 @@ MARGIN_CM, DRAWING_WIDTH_CM, QR_WIDTH_CM, ICON_WIDTH_CM, LOGO_HEIGHT_CM = 2, 16,
 CONTENTS_WIDTH_PT = 481  # A4, less its margins
 LINE_HEIGHT_MM = 9
 MAX_ROW_LINES = 30
+DIGIT_WIDTH_CM, CELL_PADDING_CM = 0.18, 0.3
 PAGE_SIZES_CM = {"landscape": (29.7, 21.0), "board": (42.0, 29.7)}
 BRAND, TINT, GREY, HAIR = "0b5f58", "e1f1ee", "4f5f69", "bebebe"  # as in `base.typ`
 FONT = "Public Sans"
@@ -58,14 +60,20 @@ class Grid:
     numbers: Sequence[bool] = ()
     row_height_mm: int = 0
 
-    @property
-    def shares(self) -> list[float]:
+    def list_shares(self, width_cm: float) -> list[float]:
+        """Share the width by length of text, but leave each column room for its phone numbers."""
         longest = [MIN_COLUMN_LENGTH] * len(self.rows[0])
         for row in self.rows:
             for index, cell in enumerate(row[: len(longest)]):
                 longest[index] = max(longest[index], *map(len, cell.split("\n")))
         widths = self.widths or [min(length, MAX_COLUMN_LENGTH) for length in longest]
-        return [width / sum(widths) for width in widths]
+        shares = [width / sum(widths) for width in widths]
+        lengths = [phone_numbers.measure_longest("\n".join(cells)) for cells in zip_longest(*self.rows, fillvalue="")]
+        needs = [(length * DIGIT_WIDTH_CM + CELL_PADDING_CM) / width_cm for length in lengths]
+        spares = [max(0, share - need) for share, need in zip(shares, needs, strict=False)]
+        if sum(needs) >= 1:
+            return shares
+        return [need + spare * (1 - sum(needs)) / sum(spares) for need, spare in zip(needs, spares, strict=False)]
 
     @property
     def has_column_rules(self) -> bool:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from html import escape
 
 from boucle.foundation.core.text import NOT_XML
+from boucle.foundation.documents import phone_numbers
 from boucle.foundation.documents.blocks import Document
 from boucle.foundation.documents.office import flow
 from boucle.foundation.documents.office.flow import Contents, Grid, Picture, Span, Text
@@ -103,7 +104,7 @@ def _list_table_styles(grid: Grid, name: str, width_cm: float) -> Iterator[str]:
     keep = "auto" if grid.has_tall_rows else "always"
     height = f'style:min-row-height="{grid.row_height_mm}mm"'
     yield _format_style(f"{name}.Row", "table-row", f'fo:keep-together="{keep}" {height}')
-    for at, share in enumerate(grid.shares):
+    for at, share in enumerate(grid.list_shares(width_cm)):
         yield _format_style(f"{name}.{at}", "table-column", f'style:column-width="{width_cm * share:.2f}cm"')
 
 
@@ -140,7 +141,7 @@ def _format_contents(contents: Contents) -> str:
 
 
 def _format_span(span: Span) -> str:
-    text = escape(span.text).replace("\n", "<text:line-break/>")
+    text = escape(phone_numbers.make_unbreakable(span.text)).replace("\n", "<text:line-break/>")
     return f'<text:span text:style-name="{span.style}">{text}</text:span>' if span.style else text
 
 

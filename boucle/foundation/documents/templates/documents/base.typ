@@ -5,12 +5,14 @@
 #let hair = 0.4pt + luma(190)
 #let square = box(rect(width: 0.85em, height: 0.85em, stroke: 0.9pt), baseline: 0.1em)
 #let dotted(..parts) = parts.pos().filter(part => part != "").join(" · ")
+#let phone = regex(sys.inputs.phone)
 
 // `#show: base.with(language: …)` at the top of a template.
 #let base(language: "fr", size: 10.5pt, body) = {
   set text(lang: language, font: ("Public Sans", "Libertinus Serif"), size: size * 0.9) // this font runs large
   show heading: set text(fill: brand)
   show link: set text(hyphenate: false)
+  show phone: number => context box(width: measure(number).width, number) // with no width, a box may wrap inside
   // A very long word may break anywhere, instead of running off the page.
   let long-word = regex("[\\p{L}\\p{N}_]{32,}")
   if not sys.inputs.content.contains(long-word) { body } else { // the rule slows every paragraph down
@@ -27,6 +29,25 @@
 
 // An upper estimate of the lines that data takes. Measuring would lay it out twice.
 #let count-lines(data) = { let all = json.encode(data, pretty: false); all.len() / 60 + all.matches("\\n").len() }
+
+// Call `draw` with a table's columns, widening those that are too narrow for a phone number. `texts` has each one's text.
+#let fit-phones(columns, texts, draw) = {
+  let needs = texts.map(all => calc.max(0, ..all.matches(phone).map(found => found.text.clusters().len())))
+  if needs.all(need => need == 0) { return draw(columns) }
+  layout(area => {
+    let weights = columns.map(each => if type(each) == fraction { each / 1fr } else if each == auto { 14 } else { 0 })
+    let needs = needs.map(need => if need == 0 { 0pt } else { need * 0.56em.to-absolute() + 10pt })
+    let fitted = columns
+    for _ in columns { // widening one narrows the others
+      let free = area.width - fitted.filter(each => type(each) == length).sum(default: 0pt).to-absolute()
+      let at = range(columns.len()).find(at => weights.at(at) > 0 and free * weights.at(at) / weights.sum() < needs.at(at))
+      if at == none { break }
+      fitted.at(at) = needs.at(at)
+      weights.at(at) = 0
+    }
+    draw(fitted)
+  })
+}
 
 #let page-footer(note) = context {
   set text(size: 8.5pt, fill: grey)
@@ -63,7 +84,8 @@
     let (head, ..rows) = node.children.map(row => row.children.map(cell => [#inline(cell.children)]))
     set text(size: 0.9em, hyphenate: true)
     set par(justify: false)
-    table(columns: head.len(), stroke: hair, table.header(..head.map(strong)), ..rows.flatten())
+    let texts = range(head.len()).map(at => json.encode(node.children.map(row => row.children.at(at)), pretty: false))
+    fit-phones((auto,) * head.len(), texts, columns => table(columns: columns, stroke: hair, table.header(..head.map(strong)), ..rows.flatten()))
   }
   else if node.kind == "rule" { line(length: 100%, stroke: hair) }
   else { inline((node,)) }

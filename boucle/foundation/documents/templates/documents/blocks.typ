@@ -48,7 +48,6 @@
 #let fit-narrow(body) = {
   // Only a long word can overflow a narrow column.
   show regex("\\p{L}{12,}"): set text(hyphenate: true)
-  show regex("(\\+\\d{2} \\d|0\\d{1,3})( \\d{2,3}){3,4}"): box // a phone number stays on one line
   body
 }
 #let grid(item, words) = {
@@ -60,8 +59,9 @@
   set text(size: if ticked { 1em } else { 0.9em }, hyphenate: false)
   show: if item.head.len() > 3 { fit-narrow } else { body => body }
   set par(justify: false)
-  table(
-    columns: if ticked { (1.6em,) + columns } else { columns },
+  let texts = range(item.head.len()).map(at => item.rows.map(row => row.at(at)).join("\n") + "")
+  fit-phones((1.6em,) * int(ticked) + columns, ("",) * int(ticked) + texts, columns => table(
+    columns: columns,
     align: (x, y) => if item.numbers.at(x - int(ticked), default: false) and x >= int(ticked) { right } else { left },
     stroke: (x, y) => (bottom: hair, left: if x > 0 and is-blank { hair }),
     fill: (x, y) => if y == 0 and has-head { tint },
@@ -72,7 +72,7 @@
       if item.row_height_mm > 0 { cells.at(0) = std.grid(columns: (0pt, 1fr), block(height: item.row_height_mm * 1mm - 10pt), cells.at(0)) }
       if ticked { (square,) + cells } else { cells }
     }).flatten(),
-  )
+  ))
 }
 
 #let steps(item) = {
