@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import reverse
 
-from boucle.before.town.models import Means
+from boucle.before.town.models import Finding, Means, Person
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
@@ -62,6 +62,14 @@ def test_only_its_own_coordinator_speaks_for_it_even_if_the_group_may_act(hostin
 @pytest.mark.parametrize("change", [{"phone": "la mairie"}, {"website": "javascript:alert(1)"}, {"is_confirmed": ""}])
 def test_bad_input_does_not_make_it_leave(hosting, change):
     assert (leave(hosting.bron.lead, **change).status_code, Departure.objects.count()) == (422, 0)
+
+
+def test_the_town_halls_number_is_filled_in(hosting):
+    client, url = client_for(hosting.bron.lead), reverse("site:leave_group", args=["bron"])
+    Finding.objects.create(town=hosting.bron.place, kind="town_hall", facts={"phone": "04 65 71 00 01"})
+    assert 'value="04 65 71 00 01"' in client.get(url).text
+    Person.objects.create(town=hosting.bron.place, function="Mairie", public_phone="04 65 71 00 02")
+    assert 'value="04 65 71 00 02"' in client.get(url).text
 
 
 def test_it_cannot_leave_during_its_own_crisis(hosting):

@@ -70,10 +70,10 @@ class Suggestion:
         return not set(edited).isdisjoint(self.changes)
 
 
-def find_town_hall_email(town: Territory) -> str:
-    """Return the address that the national directory publishes for the town hall, or ""."""
+def find_town_hall_fact(town: Territory, name: str) -> str:
+    """Return the town hall's "email" or "phone" in public data, or ""."""
     halls = Finding.objects.filter(town=town, kind=FindingKind.TOWN_HALL, is_gone=False)
-    return next((str(facts["email"]) for facts in halls.values_list("facts", flat=True) if "email" in facts), "")
+    return next((str(facts[name]) for facts in halls.values_list("facts", flat=True) if name in facts), "")
 
 
 def read_facts(record: Target, answered: Facts) -> Facts:

@@ -3,7 +3,7 @@
 from django.http import Http404, HttpResponse
 from django.utils.translation import gettext as _
 
-from boucle.before.town.findings.queries import find_town_hall_email
+from boucle.before.town.findings.queries import find_town_hall_fact
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
@@ -29,7 +29,9 @@ def invite_commune(request: MemberRequest, slug: str) -> HttpResponse:
     return form_page(
         request,
         InviteCommuneForm,
-        form_options={"initial": {"email": invitations[0].email if invitations else find_town_hall_email(commune)}},
+        form_options={
+            "initial": {"email": invitations[0].email if invitations else find_town_hall_fact(commune, "email")}
+        },
         save=lambda data: accounts_actions.invite_commune(by=request.user, commune=commune, email=data["email"]),
         next_url=request.path,
         template="site/membership/invite.html",

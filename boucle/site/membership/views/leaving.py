@@ -7,6 +7,8 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.before.town.findings.queries import find_town_hall_fact
+from boucle.before.town.records.queries import find_town_hall
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, downloads, formatting
@@ -58,7 +60,7 @@ def leave_group(request: MemberRequest, slug: str) -> HttpResponse:
     return form_page(
         request,
         LeaveForm,
-        form_options={"country": commune.country},
+        form_options={"country": commune.country, "initial": {"phone": _find_phone(commune)}},
         save=save,
         next_url=back,
         cancel_url=back,
@@ -77,6 +79,11 @@ def cancel_departure(request: MemberRequest, slug: str) -> HttpResponse:
     success = _("The departure is cancelled: your pages and alerts work again.")
     run_with_message(request, success, lambda: actions.cancel_departure(commune=commune, user=request.user))
     return redirect("site:membership", slug)
+
+
+def _find_phone(commune: Territory) -> str:
+    hall = find_town_hall(commune)
+    return hall.public_phone if hall else find_town_hall_fact(commune, "phone")
 
 
 def _get_own_commune(request: MemberRequest, slug: str) -> Territory:
