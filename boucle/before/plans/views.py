@@ -28,7 +28,6 @@ TABS = (
     ("scenarios", gettext_lazy("Scenarios")),
     ("documents", gettext_lazy("Printable version")),
     ("changes", gettext_lazy("History")),
-    ("approaches", gettext_lazy("Planning methods")),
 )
 STAFF_ONLY_TABS = ("scenarios", "changes")
 

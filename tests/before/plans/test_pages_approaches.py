@@ -136,3 +136,14 @@ def test_nobody_else_chooses_for_a_plan(plan: Plan) -> None:
 
 def test_the_page_is_never_cached_as_it_shows_personal_placements(plan: Plan) -> None:
     assert "no-store" in plan_pages.client_for().get(approaches_url(plan))["Cache-Control"]
+
+
+def test_the_methods_are_reached_from_workshops_and_are_no_tab_of_the_plan(client: Client, plan: Plan) -> None:
+    url, workshops = approaches_url(plan), f"/t/{plan.territory.slug}/workshops/"
+    assert url in client.get(workshops).text and url not in client.get(f"/plans/{plan.slug}/").text
+    html = client.get(url).text
+    assert f'href="{workshops}"' in html and f"/plans/{plan.slug}/law/" not in html
+    Plan.objects.update(opened_at=None)
+    assert url not in client.get(workshops).text
+    client.force_login(accounts.coordinator(plan.territory))
+    assert url in client.get(f"{workshops}prepare/").text

@@ -19,6 +19,7 @@ from boucle.before.plans import rules, views
 from boucle.before.plans.approaches import actions, charts, placements
 from boucle.before.plans.models import Plan
 from boucle.before.plans.models.placement import AXIS_LIMIT
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.fields import LineField
@@ -27,6 +28,7 @@ from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
 
 SLIDER_STEP = 5
 CENTRE = (0, 0)
@@ -160,7 +162,9 @@ def _render_approaches(
 ) -> HttpResponse:
     approaches = placements.list_approaches()
     subjects = placements.list_placements_by_subject(plan)
+    is_coordinator = accounts_rules.can_coordinate(request.user, plan.territory_id)
     context: dict[str, Any] = {
+        "workshops_route": "workshops:prepared" if is_coordinator else "workshops:list",
         "plan": plan,
         "approaches": approaches,
         "grid": [(head, [approach.rows[name] for approach in approaches]) for name, head in ROW_LABELS.items()],
@@ -176,7 +180,7 @@ def _render_approaches(
         "is_saved": "kept" in request.GET and not form.is_bound,
         "can_manage": request.user.is_authenticated and rules.can_manage(plan, request.user),
     }
-    return page_cache.mark_private(views.render_plan_page(request, "plans/approaches.html", context, status=status))
+    return page_cache.mark_private(layout.render_page(request, "plans/approaches.html", context, status=status))
 
 
 @member_view("POST")

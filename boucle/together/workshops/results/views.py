@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from boucle.before.plans import queries as plans_queries
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import csv_writer, downloads, page_cache
 from boucle.foundation.core.shortcuts import build_shared_url
@@ -33,9 +34,9 @@ def workshop_list(request: HttpRequest, slug: str) -> HttpResponse:
     """List a territory's workshops."""
     territory = layout.enter_group(request, slug)
     workshops = list(queries.list_public(territory)[:MAX_LISTED])
-    return page_cache.mark_public(
-        render(request, "workshops/results/list.html", {"place": territory, "workshops": workshops}), territory
-    )
+    plans = plans_queries.list_territory_plans(layout.get_request_territory(request))
+    context = {"place": territory, "workshops": workshops, "plans": [each for each in plans if each.is_public]}
+    return page_cache.mark_public(render(request, "workshops/results/list.html", context), territory)
 
 
 @require_safe

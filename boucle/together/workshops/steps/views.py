@@ -9,6 +9,8 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.before.plans import queries as plans_queries
+from boucle.before.plans import rules as plans_rules
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import parse_int
@@ -35,9 +37,9 @@ def workshop_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     territory, _user = get_coordinated_territory(request, slug)
     workshops = Workshop.objects.select_related("contribution").filter(contribution__territory=territory)[:200]
     parts = [(stage.label, [item for item in workshops if item.stage == stage]) for stage in Stage]
-    return render(
-        request, "workshops/steps/list.html", {"place": territory, "parts": parts, "has_any": bool(workshops)}
-    )
+    plans = [each for each in plans_queries.list_territory_plans(territory) if plans_rules.can_read(each, request.user)]
+    context = {"place": territory, "parts": parts, "has_any": bool(workshops), "plans": plans}
+    return render(request, "workshops/steps/list.html", context)
 
 
 @member_view("GET", "POST")
