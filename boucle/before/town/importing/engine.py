@@ -9,6 +9,7 @@ from boucle.commons.opendata.engine import column_content, synonyms
 from boucle.foundation.files.engine.headers import is_private_header, normalize_header
 
 SITE_HEADERS = "site|batiment"
+COUNCILLOR_HEADER = "nom de l'elu"  # in the Répertoire national des élus
 PEOPLE_WORDS = frozenset("effectif eleves residents enfants personnes occupants patients".split())
 COUNT_WORDS = frozenset("nb nbr nbre nombre de ou et".split())
 SHIFT_WORDS = frozenset({"jour", "nuit", "max", "maximum", "total"})
@@ -55,7 +56,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         **CONTACT_HEADERS,
     },
     "directory": {
-        "function": "fonction|function|role|poste|qualite|mission",
+        "function": "fonction|function|role|poste|qualite|mission|libelle de la fonction",
         "organisation": "organisation|organisme|service|structure|entite|organization",
         "discipline": "discipline",
         "rank": "ordre|rang|ordre d'alerte|ordre d'appel|priorite|rank|numero d'ordre|n°",
@@ -72,7 +73,8 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "on_call": "periodes d'astreinte|dates d'astreinte|periodes de garde|on call|on_call"
         "|periode d'astreinte|jours d'astreinte|astreinte|astreintes|garde|permanence",
         **CONTACT_HEADERS,
-        "contact_name": f"{CONTACT_HEADERS['contact_name']}|{vocabulary.NAME}",
+        "contact_name": f"{CONTACT_HEADERS['contact_name']}|{vocabulary.NAME}|{COUNCILLOR_HEADER}",
+        "contact_first_name": f"{vocabulary.FIRST_NAME}|prenom de l'elu",
     },
     "means": {
         "name": f"materiel|moyen|equipement|{vocabulary.NAME}|designation|libelle|vehicule|vehicules|engin"
@@ -231,6 +233,10 @@ def _find_address_parts(columns: Sequence[str], fields: Mapping[str, str]) -> di
             after = takewhile(lambda each: normalize_header(each) in TOWN_HEADERS, columns[index + 1 :])
             parts |= dict.fromkeys([*columns[index - is_numbered : index], *after], fields[column])
     return parts
+
+
+def is_councillor_header(column: str) -> bool:
+    return _list_words(column) == _list_words(COUNCILLOR_HEADER)
 
 
 def is_plain_phone_header(column: str) -> bool:

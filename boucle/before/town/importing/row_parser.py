@@ -16,6 +16,7 @@ from boucle.commons.opendata.engine import privacy
 from boucle.commons.opendata.engine.cells import normalize_degrees, normalize_point
 from boucle.foundation import files
 from boucle.foundation.core import phones, text
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import kinds, numbers, scalars, statuses, units
 from boucle.foundation.files.cells.result import ParsedCell
@@ -102,6 +103,7 @@ class RowParser:
         for column in sorted(filter(columns.get, columns), key=engine.is_longitude):
             self.columns_by_field.setdefault(columns[column], []).append(column)
         self.is_directory = content == Content.DIRECTORY
+        self.is_council = self.is_directory and any(map(engine.is_councillor_header, columns))
         self.has_mixed_phones = self.is_directory and any(
             name == "contact_phone" and engine.is_plain_phone_header(column) for column, name in columns.items()
         )
@@ -144,6 +146,8 @@ class RowParser:
         parsed.deputy_of = parsed.data.pop("stands_in_for", "")
         parsed.deputies = [_pop_deputy(parsed, *names) for names in engine.DEPUTY_FIELDS.items()]
         _normalize_contact(parsed.data)
+        if self.is_council and parsed.data.get("contact_name"):  # the register gives most councillors no function
+            parsed.data.setdefault("function", site_gettext("Council member"))
         if self.has_mixed_phones:
             _move_service_phone(parsed.data)
         _normalize_on_call(parsed)
