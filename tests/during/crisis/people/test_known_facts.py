@@ -10,6 +10,7 @@ from boucle.before.town.enums import Content
 from boucle.before.town.models import HazardZone
 from boucle.during.cases import queries
 from boucle.during.cases.actions import links
+from boucle.during.crisis.board import key_figures
 from boucle.during.crisis.models import AlertSubscriber, LogEntry, Shelter
 from boucle.during.crisis.orders.address_check import check_address
 from boucle.during.crisis.people.queries import select_to_phone
@@ -83,6 +84,8 @@ def test_a_shelter_in_the_hazards_zone_is_marked_and_never_first(crew, mayor):
     section = plan_entries.section(Content.REFUGES, plans.plan(place))
     for name, address in (("Annexe", "1 place Haute"), ("Dojo", "2 route de Grimaud")):
         plan_entries.entry(section, name=name, address=address, lat=None, lon=None)
+    offered = key_figures.get_first_steps(crew.room).refuges
+    assert [(each.name, "Les berges" in warning) for each, warning in offered] == [("Dojo", False), ("Annexe", True)]
     hall = open_hall(crew, "2 rue des Tilleuls")
     form = mayor.get(reverse("crisis:give_order", args=[crew.room.pk])).context["form"]
     assert ["Les berges" in label for _key, label in form.fields["shelter"].choices] == [False] * 3 + [True] * 2
