@@ -7,7 +7,7 @@ from boucle.site.departures.views import end_access
 from boucle.site.group import views as group_views
 from boucle.site.group.access import edit_group_access
 from boucle.site.membership.views import joining, leaving, profile
-from boucle.site.setup.datasets.views import dataset_list
+from boucle.site.setup.datasets.views import commune_dataset_list, dataset_list
 from boucle.site.setup.views import administration, api_keys, checklist, logos, settings, themes
 from boucle.site.views import home, languages, legal, pages, tools
 
@@ -32,6 +32,7 @@ urlpatterns = [
     path("logo/<slug:key>.webp", logos.logo_image, name="logo"),
     path("t/<slug:slug>/logo/", profile.edit_profile, name="territory_logo"),
     path("t/<slug:slug>/settings/", profile.edit_profile, name="territory_settings"),
+    path("t/<slug:slug>/town/found/sources/", commune_dataset_list, name="commune_datasets"),
     path("t/<slug:slug>/membership/", leaving.membership_detail, name="membership"),
     path("t/<slug:slug>/membership/archive/", leaving.download_archive, name="commune_archive"),
     path("t/<slug:slug>/membership/leave/", leaving.leave_group, name="leave_group"),

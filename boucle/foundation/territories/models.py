@@ -254,16 +254,21 @@ class StreetWordUse(models.Model):
 
 
 class DatasetLoad(models.Model):
-    """The latest request to load a dataset from the browser."""
+    """The latest request to load a dataset from the browser, for one commune or else for the whole site."""
 
-    dataset = models.CharField(max_length=9, choices=Dataset.choices, primary_key=True)
+    dataset = models.CharField(max_length=9, choices=Dataset.choices)
+    commune = models.ForeignKey(Territory, models.CASCADE, null=True, blank=True, related_name="+")
     status = models.CharField(max_length=7, choices=LoadStatus.choices)
     upload = models.CharField(max_length=80, blank=True)  # a file's name; empty: download from the publisher
     message = models.CharField(max_length=500, blank=True)  # progress, result or error
     updated_at = models.DateTimeField()
 
     class Meta:
-        ordering = ["dataset"]
+        ordering = ["dataset", "id"]
+        constraints = [
+            models.UniqueConstraint(fields=["commune", "dataset"], name="commune_load_once"),
+            models.UniqueConstraint(fields=["dataset"], condition=models.Q(commune=None), name="site_load_once"),
+        ]
 
     def __str__(self) -> str:
         return self.dataset

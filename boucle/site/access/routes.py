@@ -122,7 +122,7 @@ DECLARED = {
         "directory": "map map_document map_gaps",
         "mutual_aid": "register_log rules",
         "library": "session_screen sessions",
-        "site": "membership territory_logo",
+        "site": "commune_datasets membership territory_logo",
         "moderation": "dashboard situation_close situation_merge situation_reopen situations",
         "plans": "conduct managed_plans notes removed_sections",
         "town": "list overview",

@@ -81,9 +81,9 @@ def test_the_yearly_check_looks_again_and_shows_only_what_changed(fetched, answe
     answers.floods.append(rectangle(45.75, 4.9, 45.76, 4.91, scenario="02Moy"))
     del answers.places[2]
     DatasetLoad.objects.update(updated_at=clock.now() - timedelta(days=365))
-    DatasetLoad.objects.filter(pk="services").update(upload="sent.csv")
+    DatasetLoad.objects.filter(dataset="services").update(upload="sent.csv")
     fetched.client.post(fetched.url("check"))
-    assert set(DatasetLoad.objects.filter(status="queued").values_list("pk", flat=True)) == set(SOURCES) - {
+    assert set(DatasetLoad.objects.filter(status="queued").values_list("dataset", flat=True)) == set(SOURCES) - {
         "addresses",
         "borders",
         "services",

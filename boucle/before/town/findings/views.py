@@ -3,6 +3,7 @@
 from itertools import groupby
 
 from django.contrib import messages
+from django.db.models import Q
 from django.http import HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
@@ -42,13 +43,14 @@ def suggestion_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         return _save_choices(request, town)
     pending, aside = _build_lines(town)
     shown = pending[:MAX_LINES]
+    loads = DatasetLoad.objects.filter(Q(commune=None) | Q(commune=town))
     context = {
         "place": town,
         "groups": [(title, list(own)) for title, own in groupby(shown, lambda each: HEADINGS[each.suggestion.kind])],
         "aside": aside[: 3 * MAX_LINES],
         "later_count": len(pending) - len(shown),
         "has_map": any(each.mark for each in shown),
-        "is_loading": DatasetLoad.objects.filter(status__in=(LoadStatus.QUEUED, LoadStatus.RUNNING)).exists(),
+        "is_loading": loads.filter(status__in=(LoadStatus.QUEUED, LoadStatus.RUNNING)).exists(),
     }
     return render(request, "town/suggestions.html", context)
 

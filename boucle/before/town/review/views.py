@@ -13,7 +13,7 @@ from boucle.before.town.checks import queries as checks_queries
 from boucle.before.town.exposure import census
 from boucle.before.town.exposure import queries as exposure_queries
 from boucle.before.town.findings import queries as findings_queries
-from boucle.before.town.models import Holder, Person, Refuge, Stake
+from boucle.before.town.models import Finding, Holder, Person, Refuge, Stake
 from boucle.before.town.records import queries as records_queries
 from boucle.before.town.records import types
 from boucle.before.town.review import actions, queries
@@ -57,19 +57,22 @@ def overview(request: MemberRequest, slug: str) -> HttpResponseBase:
     }
     is_empty = not any(count for _label, _content, count, _is_current in tabs["tabs"])
     has_work = any(value for name, value in context.items() if name != "started_on")
-    context |= tabs | _describe_exposure(town) | {"has_work": has_work, "is_empty": is_empty}
+    context |= tabs | {"has_work": has_work, "is_empty": is_empty}
+    context |= _describe_exposure(town, is_administrator=request.user.is_staff)
     return render(request, "town/overview.html", context)
 
 
-def _describe_exposure(town: Territory) -> dict[str, Any]:
+def _describe_exposure(town: Territory, *, is_administrator: bool) -> dict[str, Any]:
     zones = exposure_queries.list_zones(town, is_staff=True)
     located = (model.objects.filter(town=town, is_retired=False, lat__isnull=False) for model in (Stake, Refuge))
-    is_fetched, *drawn = exist_together([DatasetLoad.objects.all(), Outline.objects.filter(territory=town), *located])
+    loads = DatasetLoad.objects.filter(commune=None if is_administrator else town)
+    found = Finding.objects.filter(town=town)
+    is_asked, is_found, *drawn = exist_together([loads, found, Outline.objects.filter(territory=town), *located])
     return {
         "exposures": census.list_exposures(town, zones[:MAX_SHOWN]),
         "unmapped": exposure_queries.describe_unmapped(town, zones),
         "has_map": bool(zones) or any(drawn),
-        "is_fetched": is_fetched,
+        "is_fetched": is_asked or is_found,
         "disasters": exposure_queries.list_disasters(town),
     }
 

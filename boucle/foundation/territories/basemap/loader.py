@@ -1,6 +1,6 @@
 """Build the basemap file from an extract."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
 import numpy as np
@@ -56,8 +56,8 @@ def _iter_commune_places(traces: Traces) -> Iterator[Place]:
             yield Place(name, rank, x, y)
 
 
-def get_served_area() -> tiles.Box | None:
-    boxes = [queries.get_communes_box(territory, MARGIN_DEGREES) for territory in queries.list_open_territories()]
+def get_served_area(only: Sequence[Territory] = ()) -> tiles.Box | None:
+    boxes = [queries.get_communes_box(each, MARGIN_DEGREES) for each in only or queries.list_open_territories()]
     known = [box for box in boxes if box is not None]
     if not known:
         return None

@@ -46,8 +46,8 @@ def _check_size(size: float, limit: float) -> None:
         raise NotAllowedError(_("This territory is too large for a download: upload a file."))
 
 
-def _get_box(max_area: float) -> tiles.Box:
-    box = loader.get_served_area()
+def _get_box(max_area: float, communes: Communes = ()) -> tiles.Box:
+    box = loader.get_served_area(communes if len(communes) == 1 else ())
     if box is None:
         raise NotAllowedError(_("The position of this territory is not known: load its border."))
     _check_size(_get_area(box), max_area)
@@ -208,7 +208,7 @@ def _save_french_floods(client: Client, communes: Communes) -> Iterator[Path]:
         "request": "GetFeature",
         "srsName": "EPSG:4326",
         "outputFormat": "geojson",
-        "bbox": f"{_format_degrees(*_get_box(MAX_AREA))},urn:ogc:def:crs:EPSG::4326",  # latitude first
+        "bbox": f"{_format_degrees(*_get_box(MAX_AREA, communes))},urn:ogc:def:crs:EPSG::4326",  # latitude first
         "count": PAGE_SHAPES,
     }
     for layer in floods.FRENCH_LAYERS:
@@ -216,7 +216,7 @@ def _save_french_floods(client: Client, communes: Communes) -> Iterator[Path]:
 
 
 def _save_walloon_floods(client: Client, communes: Communes) -> Iterator[Path]:
-    box = _get_box(MAX_AREA)
+    box = _get_box(MAX_AREA, communes)
     query: dict[str, object] = {
         "geometry": _format_degrees(box.west, box.south, box.east, box.north),
         "geometryType": "esriGeometryEnvelope",
@@ -242,7 +242,7 @@ def _ask_overpass(client: Client, box: tiles.Box, request: str, output: str) -> 
 
 def _save_places(client: Client, communes: Communes) -> Iterator[Path]:
     wanted = "".join(f'nwr["{key}"="{value}"];' for key, value in openstreetmap.KINDS)
-    yield _ask_overpass(client, _get_box(MAX_AREA), f"({wanted});out center tags;", "json")
+    yield _ask_overpass(client, _get_box(MAX_AREA, communes), f"({wanted});out center tags;", "json")
 
 
 def _save_streets(client: Client, communes: Communes) -> Iterator[Path]:

@@ -58,31 +58,44 @@ def is_busy(load: DatasetLoad) -> bool:
     return load.status in (LoadStatus.QUEUED, LoadStatus.RUNNING) and not is_interrupted(load)
 
 
-def select_communes() -> QuerySet[Territory]:
+def select_communes(only: Territory | None = None) -> QuerySet[Territory]:
+    if only:
+        return Territory.objects.filter(pk=only.pk)
     opened = list(territories_queries.list_open_territories().values_list("pk", flat=True))
     return Territory.objects.filter(territories_queries.match_within(opened, "pk"), level=Level.COMMUNE)
 
 
-def list_states() -> list[DatasetState]:
-    """Return the state of each dataset that somebody publishes for the site's communes."""
-    communes = select_communes()
-    loads = DatasetLoad.objects.in_bulk()
+def list_states(commune: Territory | None = None) -> list[DatasetState]:
+    """Return the state of each dataset that somebody publishes for the site's communes, or for one.
+
+    The street map is one file for the whole site, so a commune is not offered it.
+    """
+    communes = select_communes(commune)
+    loads = {each.dataset: each for each in DatasetLoad.objects.filter(commune=commune)}
+    served = list(communes.only("code", "country"))
+    # What one commune loaded for itself is still missing for the others.
+    own = DatasetLoad.objects.filter(status=LoadStatus.DONE).exclude(commune=None).values("commune")
+    counted = dict.fromkeys(Dataset, communes)
+    done = {name for name, load in loads.items() if load.status == LoadStatus.DONE}
+    if len(served) > 1:
+        counted |= {each: communes.exclude(pk__in=own.filter(dataset=each)) for each in Dataset if each not in done}
     tables: dict[Dataset, QuerySet[Any]] = {
-        Dataset.BORDERS: Outline.objects.filter(territory__in=communes),
-        Dataset.RISKS: KnownRisk.objects.filter(territory__in=communes),
-        Dataset.ADDRESSES: Street.objects.filter(territory__in=communes),
-        Dataset.DISASTERS: Disaster.objects.all(),
-        **{each: Finding.objects.filter(dataset=each) for each in SUGGESTING},
+        Dataset.BORDERS: Outline.objects.filter(territory__in=counted[Dataset.BORDERS]),
+        Dataset.RISKS: KnownRisk.objects.filter(territory__in=counted[Dataset.RISKS]),
+        Dataset.ADDRESSES: Street.objects.filter(territory__in=counted[Dataset.ADDRESSES]),
+        Dataset.DISASTERS: Disaster.objects.filter(town__in=counted[Dataset.DISASTERS]),
+        **{each: Finding.objects.filter(dataset=each, town__in=counted[each]) for each in SUGGESTING},
     }
     present = dict(zip(tables, exist_together(list(tables.values())), strict=True))
     present[Dataset.STREETS] = bool(get_tile_config()["tiles"])
-    served = list(communes.only("code", "country"))
-    states = (DatasetState(each, list_publishers(each, served), present[each], loads.get(each)) for each in Dataset)
+    offered = [each for each in Dataset if commune is None or each != Dataset.STREETS]
+    states = (DatasetState(each, list_publishers(each, served), present[each], loads.get(each)) for each in offered)
     return [state for state in states if state.publishers]
 
 
-def list_communes_to_review() -> list[Territory]:
+def list_communes_to_review(only: Territory | None) -> list[Territory]:
     """Return the communes that have findings, or may soon have."""
-    is_loading = DatasetLoad.objects.filter(status__in=(LoadStatus.QUEUED, LoadStatus.RUNNING)).exists()
-    communes = select_communes() if is_loading else select_communes().filter(pk__in=Finding.objects.values("town"))
+    is_loading = DatasetLoad.objects.filter(commune=only, status__in=(LoadStatus.QUEUED, LoadStatus.RUNNING)).exists()
+    served = select_communes(only)
+    communes = served if is_loading else served.filter(pk__in=Finding.objects.values("town"))
     return list(communes[:MAX_REVIEWED_COMMUNES])

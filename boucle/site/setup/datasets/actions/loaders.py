@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 from zipfile import BadZipFile
 
+import shapely
 from django.db import transaction
 from django.utils.translation import gettext as _
 
@@ -27,8 +28,8 @@ from boucle.foundation.territories.addresses import actions as addresses_actions
 from boucle.foundation.territories.addresses.files import AddressFileError
 from boucle.foundation.territories.basemap import loader
 from boucle.foundation.territories.enums import Dataset
-from boucle.foundation.territories.models import KnownRisk, Territory
-from boucle.site.setup.datasets import publishers
+from boucle.foundation.territories.models import KnownRisk, Outline, Territory
+from boucle.site.setup.datasets import publishers, queries
 from boucle.site.setup.datasets.readers import directories, floods, gaspar, openstreetmap, rows
 from boucle.site.setup.datasets.readers.communes import Communes
 
@@ -110,8 +111,20 @@ def _summarize(commune_ids: Sequence[int], delivery: Delivery) -> str:
 
 def _load_borders(delivery: Delivery) -> str:
     features = [feature for path in delivery.paths for feature in _iter_borders(path)]
-    report = territories_actions.import_outlines(features=features, only_ids=delivery.commune_ids)
+    with transaction.atomic():
+        report = territories_actions.import_outlines(features=features, only_ids=delivery.commune_ids)
+        if report.drawn and not delivery.is_download:
+            _check_neighbours(delivery.commune_ids)
     return _add_coverage("", len(report.drawn), delivery)
+
+
+def _check_neighbours(commune_ids: set[int]) -> None:
+    """A border decides which commune receives a report, so a commune's own file must not take in another."""
+    others = queries.select_communes().exclude(pk__in=commune_ids).exclude(lat=None).values_list("name", "lon", "lat")
+    for outline in Outline.objects.filter(territory__in=commune_ids) if others else ():
+        border = shapely.geometry.shape(outline.geometry)
+        if names := [name for name, *centre in others if border.contains(shapely.Point(centre))]:
+            raise NotAllowedError(_("This border takes in another commune: %(name)s.") % {"name": names[0]})
 
 
 def _iter_borders(path: Path) -> Iterator[dict[str, Any]]:

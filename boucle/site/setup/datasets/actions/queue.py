@@ -11,6 +11,7 @@ from typing import IO, Any
 
 from django.conf import settings
 from django.db import transaction
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, ids, wakeup
@@ -18,7 +19,7 @@ from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.server.backups import archive
 from boucle.foundation.territories.enums import Dataset, LoadStatus
-from boucle.foundation.territories.models import DatasetLoad
+from boucle.foundation.territories.models import DatasetLoad, Territory
 from boucle.site.setup.datasets import downloads, queries
 from boucle.site.setup.datasets.actions import loaders
 from boucle.site.setup.datasets.client import Client
@@ -37,19 +38,20 @@ def get_upload_folder() -> Path:
     return Path(settings.DATA) / "uploads"
 
 
-def request_load(*, dataset: Dataset, file: IO[bytes] | None = None) -> None:
+def request_load(*, dataset: Dataset, file: IO[bytes] | None = None, commune: Territory | None = None) -> None:
     """Queue the import of a dataset, from `file` or else by download from its publisher.
 
-    Raise NotAllowedError if the dataset is already queued or being imported.
+    With `commune`, nothing else is loaded. Raise NotAllowedError if the dataset is already queued or being imported.
     """
     upload = _save_upload(file) if file else ""
     with transaction.atomic():
-        current = DatasetLoad.objects.select_for_update().filter(dataset=dataset).first()
+        current = DatasetLoad.objects.select_for_update().filter(dataset=dataset, commune=commune).first()
         if current is not None and queries.is_busy(current):
             _delete_upload(upload)
             raise NotAllowedError(_("This data is already being loaded."))
         _delete_upload(current.upload if current else "")
-        DatasetLoad(dataset=dataset, status=LoadStatus.QUEUED, upload=upload, updated_at=clock.now()).save()
+        queued = {"status": LoadStatus.QUEUED, "upload": upload, "message": "", "updated_at": clock.now()}
+        DatasetLoad.objects.update_or_create(dataset=dataset, commune=commune, defaults=queued)
         wakeup.wake_workers()
 
 
@@ -69,7 +71,7 @@ def _delete_upload(name: str) -> None:
 
 @dataclass
 class _ProgressRecorder:
-    dataset: str
+    load_id: int
     next_at: float = 0
 
     def __call__(self, message: str) -> None:
@@ -78,7 +80,7 @@ class _ProgressRecorder:
             self.save(LoadStatus.RUNNING, message)
 
     def save(self, status: LoadStatus, message: str) -> None:
-        DatasetLoad.objects.filter(pk=self.dataset).update(
+        DatasetLoad.objects.filter(pk=self.load_id).update(
             status=status, message=fit(DatasetLoad, "message", message), updated_at=clock.now()
         )
 
@@ -90,7 +92,7 @@ def run_next_load() -> bool:
     load = min(here, key=lambda each: Dataset.values.index(each.dataset), default=None)
     if load is None or not queued.filter(pk=load.pk).update(status=LoadStatus.RUNNING, updated_at=clock.now()):
         return False
-    progress = _ProgressRecorder(load.dataset)
+    progress = _ProgressRecorder(load.pk)
     try:
         progress.save(LoadStatus.DONE, _run_load(load, progress))
     except loaders.NothingFoundError:
@@ -109,7 +111,7 @@ def run_next_load() -> bool:
 def _run_load(load: DatasetLoad, progress: _ProgressRecorder) -> str:
     dataset = Dataset(load.dataset)
     is_download = not load.upload
-    communes = list(queries.select_communes())
+    communes = list(queries.select_communes(load.commune))
     with (
         archive.temporary_folder(Path(settings.DATA)) as folder,
         loaders.explain_errors(dataset, is_download=is_download),
@@ -122,6 +124,8 @@ def _run_load(load: DatasetLoad, progress: _ProgressRecorder) -> str:
 
 
 def _describe_nothing(load: DatasetLoad) -> str:
+    if load.upload and load.commune:
+        return _("The file has nothing about your commune.")
     if load.upload:
         return _("The file has nothing about the communes of this site.")
     if load.dataset == Dataset.FLOODS:
@@ -138,9 +142,10 @@ def _is_claimable(load: DatasetLoad) -> bool:
     return (get_upload_folder() / load.upload).exists() or clock.now() - load.updated_at > UPLOAD_WAIT
 
 
-def look_again(**kwargs: Any) -> None:
-    """Download again, for a yearly check, what an administrator chose to download. Each town's check asks."""
-    finished = DatasetLoad.objects.exclude(status__in=(LoadStatus.QUEUED, LoadStatus.RUNNING))
+def look_again(*, town: Territory, **kwargs: Any) -> None:
+    """Download again, for a yearly check, what the town or an administrator chose to download."""
+    loads = DatasetLoad.objects.filter(Q(commune=None) | Q(commune=town))
+    finished = loads.exclude(status__in=(LoadStatus.QUEUED, LoadStatus.RUNNING))
     stale = finished.filter(dataset__in=REVIEWED, upload="", updated_at__lt=clock.now() - FRESH_FOR)
     if stale.update(status=LoadStatus.QUEUED, message="", updated_at=clock.now()):
         wakeup.wake_workers()
