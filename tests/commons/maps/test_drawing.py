@@ -55,3 +55,13 @@ def test_a_zone_of_20000_points_is_light_and_loses_no_puddle() -> None:
     view = outlines.fit_viewport(tiles.Box(45.72, 4.89, 45.75, 4.93), 440, 440)
     path = engine.format_area(engine.project_area(puddles.__geo_interface__, view), 4000)
     assert 0 < len(path) <= 4000
+
+
+def test_nested_zones_have_a_key_and_each_letter_is_in_its_own_ring(bron: Territory) -> None:
+    centre = shapely.Point(4.91, 45.735)
+    zones = [drawing.Area(f"Crue <{size}>", "", centre.buffer(size / 250).__geo_interface__) for size in (1, 2, 3)]
+    svg = drawing.draw_map(bron, zones, []).svg
+    first, *others = [(float(x), float(y)) for x, y in re.findall(r'<rect x="([\d.]+)" y="([\d.]+)"', svg)]
+    second, third = (math.dist(first, each) for each in others)
+    assert second > 2 * drawing.MARK_SIZE and third / second == pytest.approx(2.5 / 1.5, rel=0.1)
+    assert re.findall(r">Crue &lt;(\d)&gt;<", svg) == ["1", "2", "3"]

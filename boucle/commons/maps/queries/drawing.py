@@ -1,5 +1,6 @@
 """Draw a map, for paper or an image, as one self-contained SVG: streets, borders, hazard zones and numbered places."""
 
+import math
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -7,13 +8,16 @@ from html import escape
 from string import ascii_uppercase
 from typing import NamedTuple
 
+import shapely
 from django.utils.translation import gettext as _
+from shapely.geometry.base import BaseGeometry
 
 from boucle.commons.maps import engine
 from boucle.commons.maps.queries import background, streets
 from boucle.commons.maps.registry import Area as Area
 from boucle.commons.maps.registry import Place
 from boucle.foundation.core import tiles
+from boucle.foundation.core.text import shorten
 from boucle.foundation.territories.basemap import stylesheet, tile_svg
 from boucle.foundation.territories.basemap.kinds import FIRST_ZOOM, Kind
 from boucle.foundation.territories.engine import outlines
@@ -24,6 +28,7 @@ MIN_RADIUS_METRES = 400
 MAX_ZONE_LENGTH = 60_000  # characters
 MARK_SIZE, SMALL_MARK_SIZE = 26, 20
 MANY_MARKS = 25
+KEY_ROW_HEIGHT, MAX_KEYED_ZONES, MAX_KEY_NAME_LENGTH = 26, 8, 42
 MIN_TILE_SIZE = 80  # paper is sharp enough for the small streets of a whole town
 NAME_SIZE, MAX_NAMES = 10, 90
 INK, SOFT, LAND = (stylesheet.LIGHT_COLOURS[name] for name in ("ink", "soft", "land"))
@@ -32,6 +37,7 @@ STREETS_CREDIT = "© OpenStreetMap contributors"
 TEXT_STYLE = (
     "font-family:Public Sans,sans-serif;font-weight:700;text-anchor:middle;dominant-baseline:central;stroke:none"
 )
+KEY_STYLE = f"font-family:Public Sans,sans-serif;font-size:14px;dominant-baseline:central;fill:{INK}"
 NAME_STYLE = f"{TEXT_STYLE};font-weight:400;fill:{SOFT};stroke:{LAND};stroke-width:2.5;paint-order:stroke"
 
 
@@ -40,6 +46,13 @@ class Mark(NamedTuple):
     point: background.Point
     colour: str
     rounding: int
+
+
+class Layer(NamedTuple):
+    zone: Area
+    letter: str
+    colour: str
+    shape: BaseGeometry
 
 
 @dataclass(frozen=True)
@@ -59,29 +72,26 @@ def draw_map(territory: Territory, zones: Sequence[Area], places: Sequence[Place
     box = background.choose_box(territory, points, geometries, radius=MIN_RADIUS_METRES, is_local=True)
     if box is None:
         return None
-    ground = background.build_background(territory, box, WIDTH, HEIGHT)
+    key_rows = math.ceil(min(len(zones), MAX_KEYED_ZONES) / 2) if len(zones) > 1 else 0
+    ground = background.build_background(territory, box, WIDTH, HEIGHT - key_rows * KEY_ROW_HEIGHT)
     view = ground.view
     shapes = [*_draw_background(territory, ground)]
     if not (zones or places or ground.borders or STREETS_CREDIT in shapes[-1]):
         return None
-    legend = []
-    marks = []
-    for index, zone in enumerate(zones):
-        mark = ascii_uppercase[index % 26] + str(index // 26 or "")
-        colour = COLOURS[index % len(COLOURS)]
-        shape = engine.project_area(zone.geometry, view)
-        style = f"fill:{colour};fill-opacity:.22;fill-rule:evenodd;stroke:{colour};stroke-width:1.5"
-        shapes.append(f'<path d="{engine.format_area(shape, MAX_ZONE_LENGTH)}" style="{style}"/>')
-        legend.append((mark, zone.name, zone.kind))
-        if not shape.is_empty:
-            marks.append(Mark(mark, shape.representative_point().coords[0], colour, 2))
+    layers = [_build_layer(index, zone, view) for index, zone in enumerate(zones)]
+    legend = [(each.letter, each.zone.name, each.zone.kind) for each in layers]
+    visible = [each for each in layers if not each.shape.is_empty]
+    shapes += [_draw_area(engine.format_area(each.shape, MAX_ZONE_LENGTH), each.colour) for each in visible]
+    marks = [Mark(each.letter, _find_own_point(each, visible), each.colour, 2) for each in visible]
     for number, (place, point) in enumerate(zip(places, background.project_points(view, points), strict=True), 1):
         if view.contains(*point):
             marks.append(Mark(str(number), point, INK, MARK_SIZE))
             legend.append((str(number), *place[:2]))
         else:
             legend.append((str(number), _("%(name)s (beyond the map)") % {"name": place[0]}, place[1]))
-    shapes += [*_draw_marks(marks), *_draw_scale(box, view)]
+    shapes += [*_draw_marks(marks, view), *_draw_scale(box, view)]
+    if key_rows:
+        shapes += _draw_key(visible, view.height)
     size = f'viewBox="0 0 {WIDTH} {HEIGHT}" width="{WIDTH}" height="{HEIGHT}"'
     return PlanMap(f'<svg xmlns="http://www.w3.org/2000/svg" {size}>{"".join(shapes)}</svg>', legend)
 
@@ -99,7 +109,41 @@ def _draw_background(territory: Territory, ground: background.Background) -> Ite
         position = f"translate({name.x} {name.y})rotate({name.angle})"
         yield f'<text transform="{position}" style="{style}">{escape(name.text)}</text>'
     if street_tiles:
-        yield _draw_text(WIDTH - 100, HEIGHT - 10, STREETS_CREDIT, SOFT, 11)
+        yield _draw_text(WIDTH - 100, ground.view.height - 10, STREETS_CREDIT, SOFT, 11)
+
+
+def _build_layer(index: int, zone: Area, view: outlines.Viewport) -> Layer:
+    letter = ascii_uppercase[index % 26] + str(index // 26 or "")
+    return Layer(zone, letter, COLOURS[index % len(COLOURS)], engine.project_area(zone.geometry, view))
+
+
+def _draw_area(path: str, colour: str) -> str:
+    style = f"fill:{colour};fill-opacity:.22;fill-rule:evenodd;stroke:{colour};stroke-width:1.5"
+    return f'<path d="{path}" style="{style}"/>'
+
+
+def _find_own_point(layer: Layer, layers: Sequence[Layer]) -> background.Point:
+    """Return a point of the zone that no smaller zone covers, if there is one."""
+    smaller = [each.shape for each in layers if each.shape.area < layer.shape.area]
+    own = layer.shape.difference(shapely.union_all([each for each in smaller if each.intersects(layer.shape)]))
+    point = (own if own.area else layer.shape).representative_point()
+    return point.x, point.y
+
+
+def _draw_key(layers: Sequence[Layer], top: float) -> Iterator[str]:
+    """Zones are translucent, so each swatch has all the colours that lie under its letter on the map."""
+    yield f'<path d="M0 {top}H{WIDTH}V{HEIGHT}H0z" fill="#fff"/>'
+    for index, layer in enumerate(layers[:MAX_KEYED_ZONES]):
+        x = 8 + index % 2 * WIDTH // 2
+        y = top + (index // 2 + 0.5) * KEY_ROW_HEIGHT
+        swatch = f"M{x} {y - 9}h36v18h-36z"
+        point = shapely.Point(_find_own_point(layer, layers))
+        yield f'<path d="{swatch}" fill="{LAND}"/>'
+        yield from (_draw_area(swatch, each.colour) for each in layers if each.shape.intersects(point))
+        yield f'<path d="{swatch}" style="fill:none;stroke:{layer.colour};stroke-width:2"/>'
+        yield _draw_text(x + 18, y, layer.letter, INK, 14)
+        name = escape(shorten(layer.zone.name, MAX_KEY_NAME_LENGTH))
+        yield f'<text x="{x + 44}" y="{y}" style="{KEY_STYLE}">{name}</text>'
 
 
 def _draw_scale(box: tiles.Box, view: outlines.Viewport) -> Iterator[str]:
@@ -107,9 +151,11 @@ def _draw_scale(box: tiles.Box, view: outlines.Viewport) -> Iterator[str]:
     (left, _y), (right, _y) = background.project_points(view, [(lat, box.west), (lat, box.east)])
     metres_per_unit = tiles.distance_metres(lat, box.west, lat, box.east) / (right - left)
     metres = round(100 * metres_per_unit, 1 - len(str(int(100 * metres_per_unit))))
-    bar = f"M16 {HEIGHT - 22}v6h{metres / metres_per_unit:.0f}v-6"
+    bar = f"M16 {view.height - 22}v6h{metres / metres_per_unit:.0f}v-6"
     yield f'<path d="{bar}" style="fill:none;stroke:#1d2129;stroke-width:2"/>'
-    yield _draw_text(16 + metres / metres_per_unit / 2, HEIGHT - 30, _("%(metres)d m") % {"metres": metres}, INK, 14)
+    yield _draw_text(
+        16 + metres / metres_per_unit / 2, view.height - 30, _("%(metres)d m") % {"metres": metres}, INK, 14
+    )
 
 
 def _inline_tiles(placed: Sequence[streets.StreetTile]) -> Iterator[str]:
@@ -123,10 +169,10 @@ def _inline_tiles(placed: Sequence[streets.StreetTile]) -> Iterator[str]:
         yield svg.replace("<svg ", f'<svg x="{tile.x}" y="{tile.y}" width="{tile.side}" height="{tile.side}" ', 1)
 
 
-def _draw_marks(marks: Sequence[Mark]) -> Iterator[str]:
+def _draw_marks(marks: Sequence[Mark], view: outlines.Viewport) -> Iterator[str]:
     """Draw each mark on its point or, if that spot is taken, nearby with a line to the point."""
     size = MARK_SIZE if len(marks) <= MANY_MARKS else SMALL_MARK_SIZE
-    spots = engine.spread([mark.point for mark in marks], size + 1, WIDTH, HEIGHT)
+    spots = engine.spread([mark.point for mark in marks], size + 1, WIDTH, view.height)
     for mark, (x, y) in zip(marks, spots, strict=True):
         if (x, y) != mark.point:
             start = f"M{mark.point[0]:.1f} {mark.point[1]:.1f}"
