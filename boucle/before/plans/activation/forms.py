@@ -156,7 +156,7 @@ class ScenarioForm(forms.Form):
         empty_label=gettext_lazy("No template: the texts will be written later"),
     )
     measures = forms.ModelMultipleChoiceField(
-        label=gettext_lazy("Measures"),
+        label=gettext_lazy("Tasks"),
         queryset=Measure.objects.none(),
         required=False,
         widget=forms.CheckboxSelectMultiple,
@@ -210,7 +210,7 @@ class InjectForm(ModelForm):
         }
         help_texts = {
             "title": gettext_lazy("As the players will hear it: “The care home calls: no heating since noon”."),
-            "role": gettext_lazy("Same wording as in the measures. Empty: all roles."),
+            "role": gettext_lazy("Same wording as in the tasks. Empty: all roles."),
             "expected": gettext_lazy("Exercise facilitator only: not visible to players."),
         }
         widgets = {"text": textarea(4)}

@@ -8,11 +8,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.before.plans import queries
+from boucle.before.plans.interview import model_text
+from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.plans.law import coverage
 from boucle.before.plans.law.engine import Verdict
 from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import state, tree
-from boucle.before.town.enums import MEETING_PLACES
+from boucle.before.town.enums import MEETING_PLACES, Content
 from boucle.before.town.exposure import census
 from boucle.before.town.exposure import queries as exposure_queries
 from boucle.before.town.models import Refuge
@@ -27,7 +29,12 @@ class Gap(NamedTuple):
 
 
 def list_gaps(plan: Plan) -> list[Gap]:
-    return [*_iter_exposed_places(plan.territory), *_iter_section_gaps(plan), *_iter_legal_gaps(plan)]
+    return [
+        *_iter_exposed_places(plan.territory),
+        *_iter_missing_numbers(plan.territory),
+        *_iter_section_gaps(plan),
+        *_iter_legal_gaps(plan),
+    ]
 
 
 def _iter_exposed_places(town: Territory) -> Iterator[Gap]:
@@ -38,6 +45,19 @@ def _iter_exposed_places(town: Territory) -> Iterator[Gap]:
         if isinstance(place, Refuge) or place.variety in MEETING_PLACES:
             title = _("In a hazard zone: %(name)s") % {"name": place.name}
             yield Gap(title, zone.name, reverse("town:zones", args=[town.slug]), "map-pin")
+
+
+def _iter_missing_numbers(town: Territory) -> Iterator[Gap]:
+    if town.country not in model_text.COUNTRIES:
+        return
+    records = ImportedPlan(town, {})
+    if missing := [label for key, label in records.list_services().items() if not records.find_service(key)]:
+        yield Gap(
+            _("No phone number"),
+            ", ".join(missing),
+            reverse("town:list", args=[town.slug, Content.DIRECTORY.value]),
+            "phone",
+        )
 
 
 def _iter_section_gaps(plan: Plan) -> Iterator[Gap]:

@@ -30,6 +30,7 @@ from boucle.foundation.files.engine.documents.blocks import Block, Paragraph, Ta
 from boucle.foundation.lifecycle.models import Contact
 
 Row = dict[str, Any]  # a model's fields; `contact` holds a name, a phone and an email
+FORMER_HEADERS = {"Danger": "hazard"}  # in documents that earlier releases wrote
 SEPARATOR = " · "
 NUMBER = re.compile(r"^\d+(\.\d+)* ")
 MARKER = re.compile(r"•|(\d{1,3})\.(?= )")
@@ -176,7 +177,8 @@ def _read_entry(type_: EntryType, head: Sequence[str], cells: Sequence[str]) -> 
         if label == _("Contact person") and type_.has_contact:
             row["contact"] = _read_contact(cell.splitlines())
         elif cell:
-            name = _find_tags([label], name=[(each, type_.labels[each]) for each in type_.columns])["name"]
+            labels = [(each, type_.labels[each]) for each in type_.columns]
+            name = FORMER_HEADERS.get(label) or _find_tags([label], name=labels)["name"]
             column: Any = type_.model._meta.get_field(name)
             if isinstance(column, models.IntegerField | models.FloatField):
                 row[name] = cell.replace(" ", "").replace(",", ".")

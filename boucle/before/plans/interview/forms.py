@@ -18,7 +18,6 @@ from boucle.before.town.importing.directory_import import get_details
 from boucle.before.town.models import Person
 from boucle.before.town.records.actions import editing, locking
 from boucle.before.town.records.base_form import CONTACT_FIELDS
-from boucle.before.town.records.numbers import list_partner_lines
 from boucle.before.town.records.rows import Row, save_rows
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import LineField, TextField, textarea
@@ -42,7 +41,9 @@ class StepForm(forms.Form):
         self.territory = territory
         self.country = model_text.load_model(territory)
         self.is_group = model_text.writes_pics(territory)
-        self.imported = imported.ImportedPlan(territory, answers)
+        self.drafted = imported.list_drafted_plans(territory).first()
+        by_default = {"risks": {"plan": self.drafted.slug}} if self.drafted else {}
+        self.imported = imported.ImportedPlan(territory, by_default | answers)
         self.lists: dict[str, list[Row]] = {}  # by heading
 
     @property
@@ -85,7 +86,7 @@ class RisksForm(StepForm):
         super().__init__(data, **options)
         self.known = queries.list_known_risks(self.territory)
         self.held = [risk.hazard for risk in (*self.known, *self.imported.list_entries(Content.RISKS))]
-        drafted = imported.list_drafted_plans(self.territory).first()
+        drafted = self.drafted
         plans = [(plan.slug, plan.name) for plan in (*imported.list_plans(self.territory), drafted) if plan]
         newest = imported.ImportedPlan(self.territory, {"risks": {"plan": plans[0][0]}} if plans else {})
         described = [
@@ -273,12 +274,10 @@ class ContactsForm(StepForm):
         super().__init__(data, **options)
         services = {
             key: self.build_service_row(key, label, self.imported.find_service(key))
-            for key, label in self.country["services"].items()
+            for key, label in self.imported.list_services().items()
         }
         if "hall" in services:
             services["hall"].hint = _("Residents will read this number.")
-        if self.territory.country == "FR" and list_partner_lines(self.territory):
-            services.pop("neighbours", None)  # the group has given its own
         self.lists[_("Useful numbers")] = list(services.values())
         shown = ["name", "variety", "address", "contact_phone"]
         blank = Row("site", _("Add a site"), self.imported.get_set(Content.STAKES), shown, defaults={"is_open": False})

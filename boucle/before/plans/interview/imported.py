@@ -15,7 +15,7 @@ from boucle.before.plans.models import Attachment, Plan, Regime, Scenario, Secti
 from boucle.before.town.enums import Content
 from boucle.before.town.findings import engine as findings_engine
 from boucle.before.town.models import Person
-from boucle.before.town.records.numbers import NATIONAL_PHONES
+from boucle.before.town.records.numbers import NATIONAL_PHONES, list_partner_lines
 from boucle.before.town.records.queries import find_town_hall, select_records
 from boucle.before.town.records.sets import EntrySet, TownEntries
 from boucle.foundation.core.text import fold, tokenize
@@ -144,6 +144,13 @@ class ImportedPlan:
         return next(
             (each for each in self.directory if not each.stands_in_for_id and is_role(each.function, name)), None
         )
+
+    def list_services(self) -> dict[str, str]:
+        """Return {key: label} for the services whose number the town is asked for. A group gives its own."""
+        services = dict(self.country["services"])
+        if self.territory.country == "FR" and list_partner_lines(self.territory):
+            services.pop("neighbours", None)
+        return services
 
     def find_service(self, key: str) -> Person | None:
         """Return the first row of the directory that gives a number for this service of the model plan."""

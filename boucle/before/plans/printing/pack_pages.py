@@ -35,7 +35,7 @@ def _build_tasks(pack: RolePack) -> Table:
         for rank, task in enumerate(tasks):
             title = "" if rank else f"{numbered.number} {numbered.section}"
             rows.append((title, parts.format_measure(task.measure), parts.format_timing(task.measure)))
-    return Table("", (_("Section"), _("Measure"), _("When")), rows, is_ticked=True, widths=(5, 11, 3))
+    return Table("", (_("Section"), _("Task"), _("When")), rows, is_ticked=True, widths=(5, 11, 3))
 
 
 def _iter_cards(pack: RolePack) -> Iterator[Block]:

@@ -68,7 +68,7 @@ def _list_blocks(numbered: NumberedSection) -> Iterator[Block]:
 
 
 def _build_measures_table(measures: Iterable[Measure]) -> blocks.Table:
-    head = (_("Measure"), _("Role"), _("When"))
+    head = (_("Task"), _("Role"), _("When"))
     body = tuple((format_measure(measure), measure.role, format_timing(measure)) for measure in measures)
     return blocks.Table(_("To do when the plan is activated"), head, body, is_ticked=True)
 

@@ -72,7 +72,7 @@ def activate_scenario(
     start = starts_at or clock.now()
     _validate_activation(nature, start)
     if nature != Nature.REAL and not queries.list_active_measures(scenario).exists():  # a real crisis cannot wait
-        raise NotAllowedError(_("This scenario has no measures: select what needs doing first."))
+        raise NotAllowedError(_("This scenario has no tasks: select what needs doing first."))
     situation = moderation_situation.activate(
         territory=plan.territory,
         by=user,

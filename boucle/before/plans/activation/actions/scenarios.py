@@ -95,7 +95,7 @@ def _save_scenario(scenario: Scenario, name: str, measures: Iterable[Measure], f
     chosen = list(measures)
     plan_measure_ids = set(Measure.objects.filter(section__plan=scenario.plan).values_list("pk", flat=True))
     if any(measure.pk not in plan_measure_ids for measure in chosen):
-        raise NotAllowedError(_("This measure belongs to another plan: copy it into a section of this one."))
+        raise NotAllowedError(_("This task belongs to another plan: copy it into a section of this one."))
     scenario.save()
     scenario.measures.set(chosen)
     return scenario

@@ -51,7 +51,7 @@ def propose_task(
         raise ForbiddenError(_("This part of the plan is for its crisis staff."))
     section = measure.section if measure else queries.choose_section(plan, task)
     if section is None:
-        raise NotAllowedError(_("This plan’s sections have no measures yet: add some first."))
+        raise NotAllowedError(_("This plan’s sections have no tasks yet: add some first."))
     former = asdict(queries.read_task(measure)) if measure else None
     note = notes_actions.propose_to_staff(
         section=section,

@@ -270,9 +270,9 @@ def edit_measures(request: MemberRequest, reference: str) -> HttpResponseBase:
         request,
         MeasureForm,
         template="plans/work/measures.html",
-        title=_("Measures: %(title)s") % {"title": section.contribution.title},
+        title=_("Tasks: %(title)s") % {"title": section.contribution.title},
         lede=_("Each becomes a task of its role when a scenario that holds it is activated."),
-        submit_label=_("Add this measure"),
+        submit_label=_("Add this task"),
         cancel_url=queries.build_section_url(section.contribution.reference),
         guards_enter=True,
         section=section,
@@ -285,7 +285,7 @@ def edit_measures(request: MemberRequest, reference: str) -> HttpResponseBase:
 
 @member_view("GET", "POST")
 def edit_measure(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
-    """Edit a measure."""
+    """Edit a task."""
     section, user = views.get_writable_section(request, reference)
     measure = get_object_or_404(section.measures, pk=number, card=None)
     url = reverse("plans:measures", args=[reference])
@@ -293,7 +293,7 @@ def edit_measure(request: MemberRequest, reference: str, number: int) -> HttpRes
         request,
         EditMeasureForm,
         form_options={"instance": measure, "initial": {"position": measure.position}},
-        title=_("Edit a measure"),
+        title=_("Edit a task"),
         lede=_("Tasks already under way keep their old wording."),
         cancel_url=url,
         guards_enter=True,
