@@ -94,11 +94,11 @@ def test_the_print_page_leads_to_the_one_leaflet_and_warns_of_local_qr_codes(pcs
 
 
 def test_a_printed_list_repeats_neither_the_commune_nor_its_rows_names(pcs):
-    Risk.objects.exclude(hazard__in=["flood", "quake"]).delete()
+    Risk.objects.exclude(hazard__in=["shedding", "quake"]).delete()
     pcs.sections.update(reviewed_on=clock.today())
     whole = content.load_plan_content(pcs, is_staff=True)
     part = parts.build_section_part(content.find_section(whole, pcs.sections.get(content="risks")))
-    assert [row[:-1] for row in part.blocks[-1].rows] == [("Inondation",), ("Séisme",)]
+    assert [row[:-1] for row in part.blocks[-1].rows] == [("Coupure d’électricité",), ("Séisme",)]
     assert part.facts == ""
 
 

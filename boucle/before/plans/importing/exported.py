@@ -20,6 +20,7 @@ from boucle.before.plans.entries import types
 from boucle.before.plans.enums import Channel, Hazard
 from boucle.before.plans.importing.engine import markdown
 from boucle.before.plans.importing.engine.outline import Chapter
+from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Measure, Section
 from boucle.before.plans.models.section import PHASE_LABELS
 from boucle.before.plans.templatetags.plans_active import after_start
@@ -173,6 +174,10 @@ def _read_measure(cells: Sequence[str]) -> Row:
 def _read_entry(type_: EntryType, head: Sequence[str], cells: Sequence[str]) -> Row:
     row: Row = {next(name for name in ("name", "title", "label") if name in type_.labels): cells[0]}
     row |= {"quantity": None} if "quantity" in type_.labels else {}
+    if type_.content == Content.RISKS:  # the column is not printed when the name says it all
+        row |= {"hazard": model_text.find_hazard(cells[0]) or Hazard.OTHER} | _find_tags(
+            cells[:1], hazard=Hazard.choices
+        )
     for label, cell in zip(head[1:], cells[1:], strict=True):
         if label == _("Contact person") and type_.has_contact:
             row["contact"] = _read_contact(cell.splitlines())

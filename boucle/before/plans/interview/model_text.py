@@ -61,6 +61,11 @@ def list_hazard_codes() -> list[str]:
     return [code for code in load("hazards") if code != "other"]
 
 
+def find_hazard(name: str) -> str:
+    """Return the hazard that the model calls by this name, or ""."""
+    return next((code for code, each in load("hazards").items() if fold(each["name"]) == fold(name)), "")
+
+
 def fill(value: Any, terms: dict[str, str]) -> Any:
     """Return a copy of nested lists and dicts, in which each `{placeholder}` is replaced by its value in `terms`."""
     if isinstance(value, dict):

@@ -35,7 +35,7 @@ def _build_tasks(pack: RolePack) -> Table:
         for rank, task in enumerate(tasks):
             title = "" if rank else f"{numbered.number} {numbered.section}"
             rows.append((title, parts.format_measure(task.measure), parts.format_timing(task.measure)))
-    return Table("", (_("Section"), _("Task"), _("When")), rows, is_ticked=True, widths=(5, 11, 3))
+    return Table("", (_("Section"), _("Task"), _("When")), rows, is_ticked=True, widths=(5, 12, 5))
 
 
 def _iter_cards(pack: RolePack) -> Iterator[Block]:
@@ -44,7 +44,11 @@ def _iter_cards(pack: RolePack) -> Iterator[Block]:
         standing = [step for step in card.steps if _is_standing(step)]
         yield Card(card.title, "", card.trigger, [Markdown(str(step)) for step in card.steps if step not in standing])
         if standing:
-            yield Prose(Markdown(f"**{_('Throughout the crisis:')}** {' · '.join(standing)}"))
+            yield Prose(Markdown(f"**{_('Throughout the crisis:')}** {' · '.join(map(_drop_mark, standing))}"))
+
+
+def _drop_mark(step: str) -> str:
+    return cards_engine.DELAY_PATTERN.sub("", step)
 
 
 def _is_standing(step: str) -> bool:

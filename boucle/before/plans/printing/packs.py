@@ -72,7 +72,7 @@ def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
     own_calls = calls.list_calls(whole_plan, name, disciplines)
     return RolePack(
         role=name or str(Discipline(discipline).label),
-        tasks=sorted(tasks, key=_get_task_order),
+        tasks=_sort_tasks(tasks),
         cards=cards,
         messages=_list_rows(sections, "message"),
         services=own_calls.services,
@@ -83,9 +83,11 @@ def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
     )
 
 
-def _get_task_order(task: PackTask) -> tuple[str, bool, int]:
-    """Sort by hazard, starting with the tasks common to every crisis, then by deadline."""
-    return task.numbered.section.hazard, task.measure.minutes is None, task.measure.minutes or 0
+def _sort_tasks(tasks: Sequence[PackTask]) -> list[PackTask]:
+    """Sort by hazard, in the plan's order, then by deadline."""
+    hazards = [task.numbered.section.hazard for task in tasks]
+    by_deadline = sorted(tasks, key=lambda task: (task.measure.minutes is None, task.measure.minutes or 0))
+    return sorted(by_deadline, key=lambda task: hazards.index(task.numbered.section.hazard))
 
 
 def _is_for_role(row: Measure | Card, wanted: str) -> bool:

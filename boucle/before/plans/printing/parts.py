@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.attachments import pictures
 from boucle.before.plans.entries.queries import CallChainLink, EntryList, EntryRow
+from boucle.before.plans.interview import model_text
 from boucle.before.plans.law.charts import format_duty_status
 from boucle.before.plans.law.checklists import localize
 from boucle.before.plans.law.coverage import ChecklistCoverage
@@ -125,6 +126,8 @@ def _is_informative(row: EntryRow, column: int) -> bool:
     known = {"", fold(str(entry))}
     if isinstance(entry, Risk) and entry.territory_id == entry.town_id:
         known.add(fold(format_value(entry, "territory")))
+    if isinstance(entry, Risk) and model_text.find_hazard(entry.label) == entry.hazard:
+        known.add(fold(format_value(entry, "hazard")))
     return fold(row.cells[column].value) not in known
 
 
