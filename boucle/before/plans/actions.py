@@ -142,3 +142,9 @@ def add_milestone(
 
 def invalidate_pages(plan: Plan) -> None:
     territories_actions.bump_revisions(territory_ids=sorted(set(plan.place_ids)))
+
+
+def record_debrief(*, plan: Plan, user: User) -> None:
+    """A lesson from a crisis or an exercise has changed the plan. The caller has checked the user's right to do so."""
+    fields = {"written_at": clock.now(), "written_by": user}
+    Milestone.objects.get_or_create(plan=plan, type=MilestoneType.DEBRIEFED, on=clock.today(), defaults=fields)

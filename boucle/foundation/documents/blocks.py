@@ -155,6 +155,7 @@ class Part:
     is_draft: bool = False
     begins_page: bool = False
     ends_page: bool = False
+    is_form: bool = False  # spaced out, to write in its blanks
     is_unbroken: bool = False  # only for a part that is always shorter than a page
     is_optional: bool = False  # a "leaflet" leaves it out rather than start a second sheet
 

@@ -34,7 +34,9 @@ def _list_choices() -> list[tuple[int, str]]:
 class AccessForm(forms.Form):
     access = forms.TypedChoiceField(
         label=gettext_lazy("Its staff may"),
-        help_text=gettext_lazy("In every case, they are called for an emergency that nobody in the commune answers."),
+        help_text=gettext_lazy(
+            "In every case, they read an emergency that nobody here answers, with its personal details."
+        ),
         choices=_list_choices,
         coerce=int,
         widget=forms.RadioSelect,

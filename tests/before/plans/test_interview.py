@@ -160,6 +160,9 @@ def test_editing_a_card_changes_the_tasks_of_its_scenarios(pcs: Plan) -> None:
 def test_a_reviewed_belgian_draft_lacks_only_what_was_skipped(pgui: Plan) -> None:
     Section.objects.update(reviewed_on=clock.today())
     assert [code for code, verdict in get_verdicts(pgui).items() if verdict == "missing"] == [
+        "contacts-operational",
+        "contacts-authorities",
+        "contacts-specialists",
         "risks-analysis",
         "risks-special",
     ]

@@ -182,7 +182,7 @@ def test_a_pack_lists_measures_in_chronological_order(plan: Plan) -> None:
     made = packs.build_pack(whole, "LOGISTIQUE")
     assert made is not None
     result = documents.build_pack_document(whole, made)
-    first = next(part for part in result.parts if part.title == "Actions, dans l’ordre").blocks[0]
+    first = next(part for part in result.parts if part.title == "Actions").blocks[0]
     assert isinstance(first, blocks.Table) and first.rows[0][0]
     assert [row[1] for row in first.rows] == [
         "Amener et essayer le groupe n° 2",

@@ -268,7 +268,7 @@ def test_the_group_calls_each_sitting_mayor_and_not_a_member_without_a_role(site
     assert (called.function, bool(called.called_at), called.email.context["meeting_place"]) == (
         "Maire, Bron",
         True,
-        "Siège",
+        "Siège (les maires peuvent rester dans leur commune)",
     )
     assert activation.recipients.get(user=site.bron.lead).call_at is None
     assert activation.recipients.get(user=site.collonges.lead).called_at, "it has no call order"

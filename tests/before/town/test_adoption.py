@@ -167,3 +167,16 @@ def test_the_upgrade_keeps_a_dicrims_text_and_publishes_nothing_new(village):
     ]
     adopt(village)
     assert len(village.leaflet.shelters) == 1
+
+
+def test_the_order_to_sign_bears_none_of_the_drafts_marks(village):
+    order = get(village.plan, "adopt/").context["order"].contribution
+    [page] = read_pdf(village.client.get(reverse("plans:staff_sheet_pdf", args=[order.reference])))
+    assert [each for each in ("Article 5", "Brouillon", "Projet", "Modèle", "pas publier") if each in page] == [
+        "Article 5"
+    ]
+
+
+def test_a_private_plans_address_offers_to_sign_in(village):
+    path = f"/plans/{village.plan.slug}/"
+    assert f"login/?next={path}" in Client().get(path).text

@@ -55,7 +55,7 @@ def _iter_missing_numbers(town: Territory) -> Iterator[Gap]:
         yield Gap(
             _("No phone number"),
             ", ".join(missing),
-            reverse("town:list", args=[town.slug, Content.DIRECTORY.value]),
+            reverse("town:add", args=[town.slug, Content.DIRECTORY.value]),
             "phone",
         )
 

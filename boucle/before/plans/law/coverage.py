@@ -13,6 +13,8 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import queries
 from boucle.before.plans.entries import pooled, types
+from boucle.before.plans.interview import model_text
+from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.plans.law import charts, checklists, engine, regimes
 from boucle.before.plans.law.engine import Answer, Coverage, DatedMilestone, Verdict
 from boucle.before.plans.law.regimes import ChecklistDiff, Version
@@ -23,6 +25,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.figures.engine.figure import Figure
 from boucle.foundation.lifecycle.enums import State
 
+Claims = dict[tuple[str, str, int], tuple[Any, bool]]
 DRAFT_STATES = frozenset({State.PROPOSED, State.RETURNED})
 
 
@@ -120,7 +123,7 @@ def list_coverage(plan: Plan) -> list[ChecklistCoverage]:
     return [_compute_coverage(regime, given[regime.code], facts) for regime in chosen]
 
 
-def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> dict[tuple[str, str, int], tuple[Any, bool]]:
+def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> Claims:
     """Map (checklist code, point code, section id) to (section, is_partial) for each point that a section covers.
 
     A point is one legal requirement. A section covers the points that staff tagged it with, and those that its entries
@@ -136,7 +139,7 @@ def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> dict[tuple[str, str, i
         **{f"lists_{index}": _build_listed_expression(point) for index, (_regime, point) in enumerate(listed)},
     )
     pooling = pooled.map_sections(plan) if any(each.code == pooled.REGIME for each in chosen) else {}
-    claims: dict[tuple[str, str, int], tuple[Any, bool]] = {}
+    claims: Claims = {}
     for row in sections.select_related("contribution").order_by("position", "contribution"):
         has_pooled = partial(_has_pooled, plan, pooling.get(row.pk, ""))
         row.is_listing = row.is_listing or has_pooled({})
@@ -147,7 +150,21 @@ def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> dict[tuple[str, str, i
                 claims.setdefault((regime, point.code, row.pk), (row, False))
         if row.tag_code:
             claims[row.tag_regime, row.tag_code, row.pk] = (row, row.tag_is_partial)
-    return claims
+    return _require_numbers(plan, claims)
+
+
+def _require_numbers(plan: Plan, claims: Claims) -> Claims:
+    """Model text cannot vouch for the numbers that the town did not give."""
+    if plan.territory.country not in model_text.COUNTRIES:
+        return claims
+    records = ImportedPlan(plan.territory, {})
+    needed = records.country.get("service_points", {})
+    kept = {}
+    for (regime, code, pk), (section, is_partial) in claims.items():
+        found = [records.find_service(key) for key in needed.get(code, ()) if section.is_model]
+        if any(found) or not found:
+            kept[regime, code, pk] = (section, is_partial or not all(found))
+    return kept
 
 
 def _list_listed_points(chosen: Iterable[Regime]) -> list[tuple[str, regimes.Point]]:

@@ -26,6 +26,8 @@ from boucle.foundation.core.text import fold
 from boucle.foundation.documents.blocks import Table
 from boucle.foundation.lifecycle.models import Contact
 
+ONE_NUMBER = re.compile(r"\+?[\d.]+")
+
 
 @dataclass(frozen=True)
 class NumberedSection:
@@ -159,10 +161,10 @@ def _list_sections(plan: Plan) -> list[Section]:
 
 
 def _format_phones(entry: Entry, country: str) -> None:
-    """Add spaces to phone numbers entered as bare digits. The entry is changed in memory only."""
-    if (contact := getattr(entry, "contact", None)) and contact.phone.lstrip("+").isdigit():
+    """Space out numbers that were typed with dots or without spaces. The entry is changed in memory only."""
+    if (contact := getattr(entry, "contact", None)) and ONE_NUMBER.fullmatch(contact.phone):
         contact.phone = phones.format_for_display(contact.phone, country)
-    if isinstance(entry, Person) and entry.public_phone.lstrip("+").isdigit():
+    if isinstance(entry, Person) and ONE_NUMBER.fullmatch(entry.public_phone):
         entry.public_phone = phones.format_for_display(entry.public_phone, country)
 
 

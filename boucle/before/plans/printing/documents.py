@@ -88,6 +88,9 @@ def _describe_adoption(plan: Plan, adoption: Milestone) -> str:
 
 def build_section_document(whole_plan: PlanContent, numbered: NumberedSection) -> Document:
     part = printing_parts.build_section_part(numbered)
+    if printing_parts.is_order(numbered) and not (numbered.staff_text or numbered.entry_list):
+        town = whole_plan.plan.territory  # the order is signed and published, so it bears none of the plan's marks
+        return Document(title=town.name, logo=town.logo, parts=(Part("", blocks=part.blocks, is_form=True),))
     url = queries.build_section_url(numbered.section.contribution.reference)
     return Document(
         title=f"{part.number} {part.title}",

@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
-from itertools import groupby
 
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
@@ -19,7 +18,7 @@ def list_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
     yield Part("", blocks=list(_iter_cards(pack)))
     yield Part(_("Whom to call"), facts=_("In danger? Call 112."), blocks=[_build_calls(whole_plan, pack)])
     if pack.tasks:
-        yield Part(_("What to do, in order"), blocks=[_build_tasks(pack)])
+        yield Part(_("Tasks"), blocks=[_build_tasks(pack)])
     if whole_plan.is_staff:
         yield from parts.list_site_parts(pack.sites)
     if pack.messages:
@@ -29,12 +28,10 @@ def list_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
 
 
 def _build_tasks(pack: RolePack) -> Table:
-    """The first task of each section names it."""
-    rows = []
-    for numbered, tasks in groupby(pack.tasks, lambda task: task.numbered):
-        for rank, task in enumerate(tasks):
-            title = "" if rank else f"{numbered.number} {numbered.section}"
-            rows.append((title, parts.format_measure(task.measure), parts.format_timing(task.measure)))
+    rows = [
+        (str(task.numbered.section), parts.format_measure(task.measure), parts.format_timing(task.measure))
+        for task in pack.tasks
+    ]
     return Table("", (_("Section"), _("Task"), _("When")), rows, is_ticked=True, widths=(5, 12, 5))
 
 

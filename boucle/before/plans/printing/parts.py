@@ -27,10 +27,13 @@ from boucle.foundation.documents.blocks import Block, Markdown, Part
 ORDER_TITLE = re.compile(r"(?i)\b(arrêté|ordonnance)\b")
 
 
+def is_order(numbered: NumberedSection) -> bool:
+    return bool(ORDER_TITLE.search(str(numbered.section)))
+
+
 def build_section_part(numbered: NumberedSection) -> Part:
     contribution = numbered.section.contribution
     holder = numbered.section.holder
-    is_order = bool(ORDER_TITLE.search(contribution.title))  # it is photocopied and signed
     return Part(
         title=contribution.title,
         number=numbered.number,
@@ -39,8 +42,9 @@ def build_section_part(numbered: NumberedSection) -> Part:
         facts=_("Owner: %(name)s") % {"name": holder} if holder else "",
         blocks=tuple(_list_blocks(numbered)),
         is_draft=numbered.is_draft,
-        begins_page=is_order,
-        ends_page=is_order,
+        is_form=is_order(numbered),
+        begins_page=is_order(numbered),
+        ends_page=is_order(numbered),
     )
 
 

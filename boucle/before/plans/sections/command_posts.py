@@ -6,6 +6,8 @@ from boucle.before.plans.models import Activation, Plan, Section
 from boucle.before.town.enums import MEETING_PLACES, StakeType
 from boucle.before.town.models import Stake
 from boucle.before.town.records.queries import select_records
+from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 
@@ -22,4 +24,9 @@ def find_meeting_place(activation: Activation) -> str:
     plan = activation.plan
     places = list_command_posts(plan.territory if plan else activation.situation.territory, plan)
     posts = [each for each in places if each.variety == StakeType.POST]
-    return posts[0].name_and_address if len(posts) == 1 else ""
+    if len(posts) != 1:
+        return ""
+    place = posts[0].name_and_address
+    if activation.situation.territory.level == Level.COMMUNE:
+        return place
+    return site_gettext("%(place)s (mayors may stay in their commune)") % {"place": place}

@@ -9,7 +9,7 @@ from django.utils.text import capfirst
 from django.utils.translation import ngettext_lazy
 
 from boucle.before.plans import blanks
-from boucle.before.plans.entries import types
+from boucle.before.plans.entries import pooled, types
 from boucle.before.plans.enums import Mark
 from boucle.before.plans.hazards import get_advice
 from boucle.before.plans.models import Measure, Plan, Scenario, StaffText
@@ -107,7 +107,8 @@ def _count_rows(plan: Plan, tree: PlanTree, tallies: Tallies) -> None:
     for key, rows in tables.items():
         for pk, count in rows.filter(section__plan=plan).order_by().values_list("section").annotate(Count("pk")):
             tallies[pk][key] = count
-    for node in tree.nodes:
+    pooling = pooled.map_sections(plan)
+    for node in (each for each in tree.nodes if each.section.pk not in pooling):
         counts = tallies[node.section.pk]
         counts["empty"] = int(node.section.content != Content.TEXT and not counts[node.section.content])
 

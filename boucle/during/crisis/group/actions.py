@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions
+from boucle.during.crisis.enums import Direction
 from boucle.during.crisis.group.escalated import Escalated
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Message, Signal
@@ -44,7 +45,9 @@ def read_callers(*, escalated: Escalated, user: User) -> list[Contact]:
                 text = _("%(item)s: read by %(commune)s.") % {"item": reference, "commune": escalated.commune.name}
         room = actions.get_or_create_room(situation)
         if not room.entries.filter(text=text, sender=str(user)).exists():
-            entries.create_entry(room=room, draft=entries.EntryDraft(text, sender=str(user), is_follow_up=True))
+            entries.create_entry(
+                room=room, draft=entries.EntryDraft(text, sender=str(user), direction=Direction.IN, is_follow_up=True)
+            )
     return contacts
 
 

@@ -66,9 +66,8 @@ def list_escalated(user: User) -> list[Escalated]:
     scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.OPERATE), theme=None)
     rung = rung.filter(territory__in=accounts_queries.list_covered_territories(scopes, GroupAccess.FIGURES))
     rung = rung.exclude(territory__in=accounts_queries.list_covered_territories(scopes))
-    return _describe(
-        list(open_items_queries.select_unattended().filter(key__in=rung.values("key"), wakes=True)), "territory_id"
-    )
+    items = open_items_queries.select_unattended().filter(key__in=rung.values("key"), wakes=True)
+    return _describe(list(items.filter(territory__in=rung.values("territory"))), "territory_id")  # unless taken over
 
 
 def list_held(user: User) -> list[Escalated]:

@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.enums import UNSETTLED, CaseState
 from boucle.during.cases.tally import Tally
-from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.enums import Direction, ZoneKind
 from boucle.during.crisis.models import Household, LogEntry, Room, Shelter, SituationReport, Zone
 from boucle.during.crisis.open_items.queries import count_event_emergencies
 from boucle.during.crisis.people import figures
@@ -207,11 +207,13 @@ def _add_rooms(rows: dict[int, Counts], crises: list[Situation]) -> None:
 
 def _describe_rooms(ids: list[int]) -> defaultdict[int, dict[str, Any]]:
     here = Q(room=OuterRef("pk"))
+    # What reaches a room by itself, such as the group's reading, does not show that anybody is there.
+    own_lines = LogEntry.objects.filter(here).exclude(written_by=None, direction=Direction.IN)
     signed = SituationReport.objects.filter(here, signed_at__isnull=False).order_by("-number")
     rooms = Room.objects.filter(pk__in=ids).values(
         "pk",
         declared=Subquery(signed.values("evacuated")[:1]),
-        logged_at=Subquery(LogEntry.objects.filter(here).order_by("-number").values("written_at")[:1]),
+        logged_at=Subquery(own_lines.order_by("-number").values("written_at")[:1]),
         closed_roads=_count_in_room(Zone.objects.filter(here, kind=ZoneKind.ROAD, ended_at=None)),
     )
     return defaultdict(dict, {room["pk"]: dict(room) for room in rooms})

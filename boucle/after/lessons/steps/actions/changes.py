@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.after.lessons.enums import Method, Stage, Target, Verdict
 from boucle.after.lessons.models import Change, Check, Decision, Lesson
 from boucle.after.lessons.steps.actions import stages
+from boucle.before.plans import actions as plans_actions
 from boucle.before.plans.models import Note
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
@@ -86,6 +87,8 @@ def record_accepted_proposal(*, note: Note, revisions: tuple[int, int] | None, *
     else:
         fields = {"target": Target.SECTION, **_clean_section_fields(section.contribution, revisions)}
     _get_or_create_change(lesson, user, {**fields, "on": today})
+    if lesson.event_id:
+        plans_actions.record_debrief(plan=section.plan, user=user)
     with suppress(NotAllowedError):  # it still has work to do, or is past that stage
         stages.check_can_mark_done(lesson)
         stages.move_lesson(lesson, Stage.DONE, user)

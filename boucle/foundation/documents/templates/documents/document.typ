@@ -58,7 +58,7 @@
 // A short section of tasks stays on one page with its heading.
 #let set-part(part) = {
   if part.begins_page { pagebreak(weak: true) }
-  let body = if part.begins_page and part.ends_page { // a form: leave room to write in its blanks
+  let body = if part.is_form {
     set par(leading: 1.5em, spacing: 2.2em)
     show "………": box(width: 4cm, repeat[.])
     part-body(part)
