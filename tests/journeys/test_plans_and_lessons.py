@@ -50,7 +50,7 @@ def plan(place: Territory) -> Plan:
     add_section(keeper, plan, "Qui décide", "cards")
     add_lines(keeper, {"title": "Déclarer", "role": "Maire", "steps": "Appeler la zone de secours."})
     add_section(keeper, plan, "Eau potable", "text")
-    keeper.go(_("Measures")).press(_("Add this measure"), title="Amener le groupe", role="Logistique", minutes="0")
+    keeper.go("Actions").press("Ajouter cette action", title="Amener le groupe", role="Logistique", minutes="0")
     return plan
 
 
@@ -68,7 +68,7 @@ def add_lines(keeper: Reader, *lines: dict[str, str]) -> None:
 
 def test_a_blank_plan_becomes_packs_that_hold_the_numbers_and_the_means_of_each_role(plan: Plan) -> None:
     keeper = Reader(plans.manager(plan))
-    keeper.open(f"/plans/{plan.slug}/").go(_("Print")).go(_("Pack of the role %(role)s") % {"role": "Maire"})
+    keeper.open(f"/plans/{plan.slug}/").go(_("Print")).go("Maire")
     whole = printing_content.load_plan_content(plan, is_staff=True)
     mayor, logistics = packs.build_pack(whole, "Maire"), packs.build_pack(whole, "Logistique")
     assert mayor is not None and logistics is not None

@@ -60,7 +60,7 @@ STATED: dict[str, tuple[Any, Any]] = {
     "Tick what will still be useful: these listings continue outside the situation and are checked again in six"
     " months. The rest is archived and can be read in the archive.": (180 * DAY, decide.DEFAULT_REVIEW_PERIOD),
     "Completed by me in the last two weeks": (14 * DAY, tasks_views.RECENT_PERIOD),
-    "You coordinate these plans or own these sections. Reminders are sent two months and two weeks before each "
+    "You coordinate these plans. Reminders are sent two months and two weeks before each "
     "deadline, and once if it is overdue.": ((60, 14), (reminders.FIRST_REMINDER_DAYS, reminders.SECOND_REMINDER_DAYS)),
     "Deadlines, reviews and exercises, with a reminder two weeks before.": (14 * DAY, deadlines.ALARM_LEAD_TIME),
     "The finding becomes an inject: the first after fifteen minutes, then one every twenty.": (

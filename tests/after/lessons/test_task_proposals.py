@@ -8,6 +8,7 @@ from boucle.after.lessons.debrief import report
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Change
 from boucle.before.plans.activation.actions import activations
+from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Card, Measure, Note
 from boucle.before.plans.printing import content, packs
 from boucle.before.plans.sections import actions as sections_actions
@@ -66,6 +67,7 @@ def test_a_lesson_becomes_a_task_of_the_next_crisis_and_of_its_roles_pack(plan):
         page = send(title=CAMPING, role="information", delay="30", accept="1")
     assert CAMPING in read_main(page).text and "30" in read_main(page).text
     assert Change.objects.get().lesson.stage == Stage.DONE
+    assert plan.milestones.filter(type=MilestoneType.DEBRIEFED).count() == 1
     assert not first.tasks.filter(title=CAMPING).exists()
 
     following = start(plan)

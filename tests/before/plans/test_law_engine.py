@@ -240,7 +240,7 @@ def test_each_point_has_its_square_and_eleven_need_a_second_line() -> None:
     drawn = ElementTree.fromstring(figure.render_svg("k", image, "title", "description"))
     assert [len(drawn.findall(f"./{tag}")) for tag in ("rect", "line", "svg", "text")] == [8 + 2 + 1 + 1, 1, 0, 4]
     assert max(float(rect.get("y", 0)) + 12 for rect in drawn.findall("./rect")) <= image.height
-    assert len(image.legend) == 5
+    assert len(image.legend) == 4
 
 
 def test_the_chart_is_as_high_as_the_reference() -> None:

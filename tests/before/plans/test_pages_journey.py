@@ -137,7 +137,7 @@ def test_the_work_pages_are_accessible(page: Page, section: Section) -> None:
     page.fill("input[name=login]", keeper.email)
     page.fill("input[name=password]", accounts.PASSWORD)
     page.locator("form:has([name=password]) button").first.click()
-    expect(page.get_by_role("button", name="Confirmer qu’elle est à jour")).to_be_visible()
+    expect(page.get_by_text("Clé au dépôt.")).to_be_visible()
     axe.assert_accessible(page)
     parts = ("write", "arrange", "staff-text", "measures")
     work = [f"/s/{reference}/{part}/" for part in parts]

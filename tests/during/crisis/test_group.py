@@ -199,7 +199,10 @@ def test_an_emergency_that_nobody_takes_reaches_the_group_which_can_take_it(host
         assert "coincée" in duty.get(url).text
         assert "coincée" not in visit(hosting.limonest).get(url).text
         assert crisis(hosting.bron).room.entries.filter(text__contains="lu par l’intercommunalité").count() == 1
+        news = [each.news_at for each in queries.load_event(crisis(hosting.group)).communes]
+        assert clock.now() not in news, "the group's reading is no sign of life from the village"
         taken = duty.post(url, {"item": f"signal:{signal.pk}", "crisis": crisis(hosting.group).pk}, follow=True)
+        assert escalated.list_escalated(hosting.group.lead) == []
     assert (taken.status_code, Signal.objects.get().room_id) == (200, crisis(hosting.group).pk)
 
 

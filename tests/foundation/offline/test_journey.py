@@ -164,7 +164,7 @@ def test_over_plain_http_a_hang_queues_and_refusals_can_be_corrected_or_forced(
     tasks_actions.assign_task(task=task, by=crew.mayor, to=crew.checker)
     proxy.released.set()
     restore(phone, proxy)
-    wait_for_banner(phone, "Mayor a modifié cette tâche entre-temps")
+    wait_for_banner(phone, "Mayor a modifié cette action entre-temps")
     with phone.expect_navigation():
         phone.get_by_role("button", name="Appliquer quand même").click()
     task.refresh_from_db()

@@ -21,7 +21,8 @@ from pytest_django import Settings
 
 from boucle.after.recovery.models import File, Visit
 from boucle.before.plans.models import Measure
-from boucle.before.town.models import HELD_MODELS, Holder, Person
+from boucle.before.town.enums import MEETING_PLACES
+from boucle.before.town.models import HELD_MODELS, Holder, Person, Stake
 from boucle.before.town.records import types
 from boucle.during.cases.actions import status as cases_status
 from boucle.during.cases.models import Case, Listing
@@ -105,6 +106,9 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
             found[table] = cursor.fetchone()[0]
     if Holder._meta.db_table not in found:
         found |= count_before_merging(found)
+    for table, count in count_records_from_text().items():
+        if table in found:
+            found[table] -= count
     if not has_card_measures:  # a migration derives them from the action cards
         found["plans_measure"] -= Measure.objects.exclude(card=None).count()
     if "watch_doorteam" in found:  # a migration adds the teams that only members or tasks named
@@ -116,6 +120,18 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
     if "lifecycle_delivery" in found:
         found["lifecycle_delivery"] -= len(list_queued_by_migration())
     return found
+
+
+def count_records_from_text() -> dict[str, int]:
+    """A migration makes records of the meeting places and the duty line that plans gave as text."""
+    posts = Stake.objects.filter(variety__in=MEETING_PLACES)
+    lines = Person.objects.filter(function="Astreinte intercommunale", contact=None, is_open=False)
+    return {
+        "plans_stake": posts.count(),
+        "plans_section_stakes": posts.filter(section__isnull=False).count(),
+        "plans_person": lines.count(),
+        "plans_section_persons": lines.filter(section__isnull=False).count(),
+    }
 
 
 def count_before_merging(found: dict[str, int]) -> dict[str, int]:

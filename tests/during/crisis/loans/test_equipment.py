@@ -120,6 +120,8 @@ def test_the_group_passes_a_request_to_an_owner_or_lends_its_own(valley):
     first, second = (ask(valley.room, valley.bron, variety="water", name="Pompe de M. Roux") for _each in range(2))
     assert "Eau (1) pour Bron" in (card := render_card(valley)) and "2 disponibles" in card and "Roux" not in card
     group = client_for(valley.group.lead)
+    listed = group.get(reverse("crisis:neighbour_sites", args=[valley.group.place.slug]))
+    assert "Fournir hors inventaire" in listed.text
     for request, means in ((first, valley.pump), (second, own)):
         url = reverse("crisis:assign_request", args=[valley.group.place.slug, request.pk])
         assert client_for(valley.bron.lead).get(url).status_code == 403
