@@ -18,7 +18,8 @@ from boucle.before.plans.law.actions import reminders
 from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.commons.moderation import jobs as moderation_jobs
-from boucle.commons.moderation.actions import situation_review
+from boucle.commons.moderation.actions import dashboard_unblock, situation_review
+from boucle.commons.moderation.queries import queue as moderation_queue
 from boucle.demo import liege_basin
 from boucle.demo.villeurbanne import context as villeurbanne
 from boucle.during.crisis import actions as crisis_actions
@@ -94,6 +95,7 @@ def send_sample_emails() -> Iterator[ReceivedEmail]:
         pass
     Subscription.objects.filter(confirmed_at__isnull=False).update(next_at=clock.now())
     messages_jobs.send_digests()
+    dashboard_unblock.remind(contribution=moderation_queue.select_waiting().filter(territory=town)[0], by=coordinator)
     with clock.freeze(clock.now() + timedelta(days=4)):
         moderation_jobs.run_escalation()
     return read_mailbox()

@@ -89,8 +89,8 @@ class RightsForm(forms.Form):
         choices=[
             (Right.SEE, _("See what is not public, contacts included")),
             (Right.OPERATE, _("Operate the crisis room: log, calls, people, tasks")),
-            (Right.DECIDE, _("Decide: publish, return, reject, archive, merge (includes operating)")),
-            (Right.EDIT, _("Correct a listing on its author’s behalf")),
+            (Right.DECIDE, _("Decide: publish, correct, return, reject, archive, merge (includes operating)")),
+            (Right.EDIT, _("Correct listings, even without deciding")),
             (Right.EXPORT, _("Export what is not public")),
         ],
         help_text=_("With the first right alone, a referent only reads, and their work goes to you."),
@@ -145,7 +145,6 @@ class InviteForm(PhoneForm, RightsForm):
         Theme.objects.order_by("rank", "slug"),
         label=_("Theme"),
         required=False,
-        empty_label=_("All themes"),
         help_text=_("Only for a moderator of one theme, who is then not in the crisis team."),
     )
     field_order = ("name", "email", "phone", "post", "territory", "theme", "rights", "is_deputy")
@@ -154,6 +153,8 @@ class InviteForm(PhoneForm, RightsForm):
     def __init__(self, *args: Any, user: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.user = user
+        roots = Theme.objects.filter(parent=None)  # those that residents choose from; a posted subtheme is still valid
+        self.fields["theme"].widget.choices = [("", _("All themes")), *((theme.pk, theme.name) for theme in roots)]
         rights = self.fields["rights"]
         rights.required = False
         rights.initial = []

@@ -55,6 +55,8 @@ def list_scopes(user: AnyUser) -> QuerySet[Scope]:
 
 
 def match_right(right: Right) -> Q:
+    if right == Right.EDIT:  # deciding includes correcting
+        return Q(can_edit=True) | Q(can_decide=True)
     return Q(**{f"can_{Right(right).value}": True})
 
 

@@ -255,9 +255,19 @@ def test_correcting_a_fiche_makes_a_revision_in_the_name_of_whoever_corrects(
 
 
 def test_correcting_needs_the_right_to_edit(row: Contribution, signed_in: SignedIn, editable: None) -> None:
+    reader = signed_in(accounts.referent(row.territory, rights=frozenset({Right.SEE})))
+    assert reader.get(item_url(row, "edit/")).status_code == 403
+    assert reader.post(item_url(row, "edit/"), edit_form(row)).status_code == 403
+
+
+def test_whoever_decides_may_correct_and_reads_no_jargon(
+    row: Contribution, signed_in: SignedIn, editable: None
+) -> None:
     decider = signed_in(accounts.referent(row.territory, rights=frozenset({Right.SEE, Right.DECIDE})))
-    assert decider.get(item_url(row, "edit/")).status_code == 403
-    assert decider.post(item_url(row, "edit/"), edit_form(row)).status_code == 403
+    page = decider.get(item_url(row, "")).text
+    assert item_url(row, "edit/") in page
+    assert [words for words in ("Intended for", ", hash ") if words in page] == []
+    assert decider.post(item_url(row, "edit/"), edit_form(row)).status_code == 302
 
 
 def test_an_invalid_or_stale_edit_preserves_the_input(signed_in: SignedIn, editable: None) -> None:

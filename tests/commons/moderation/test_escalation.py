@@ -5,8 +5,9 @@ from datetime import timedelta
 import pytest
 
 from boucle.commons.moderation import jobs
-from boucle.commons.moderation.actions import escalation
+from boucle.commons.moderation.actions import escalation, reminders
 from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.forms import InviteForm
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -15,6 +16,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
 from tests import scenes
+from tests.commons.opendata.import_helpers import read, run_import
 from tests.factories import accounts, contributions
 
 
@@ -32,7 +34,9 @@ def get_assignment(row: Contribution) -> tuple[Territory | None, str | None, int
     return row.asked_territory, row.asked_theme.slug if row.asked_theme else None, row.escalation_count
 
 
-def list_notified_users() -> list[User | None]:
+def list_notified_users(minutes: int = 3) -> list[User | None]:
+    with clock.freeze(clock.now() + timedelta(minutes=minutes)):
+        reminders.remind_moderators()
     return [email.user for email in OutgoingEmail.objects.select_related("user").order_by("id")]
 
 
@@ -48,14 +52,46 @@ def test_an_overdue_item_is_escalated_and_the_level_above_is_notified(bron: Terr
     assert escalation.escalate_overdue() == 0
 
 
-def test_at_the_top_level_it_stays_and_nobody_is_notified_again(bron: Territory, db: None) -> None:
+def test_a_lone_coordinator_is_told_then_reminded_at_each_deadline(bron: Territory, db: None) -> None:
+    coordinator = accounts.coordinator(bron)
+    row = contributions.contribution(territory=bron)
+    assert list_notified_users() == list_notified_users(24 * 60) == [coordinator]
+    with clock.freeze(clock.now() + timedelta(days=4)):
+        jobs.run_escalation()
+        assert list_notified_users() == [coordinator] * 2
+    assert get_assignment(row) == (bron, None, 1)
+
+
+@pytest.mark.parametrize(("is_urgent", "at_once"), [(False, 1), (True, 2)])
+def test_a_referent_is_told_once_an_hour_unless_it_is_urgent(
+    bron: Territory, db: None, is_urgent: bool, at_once: int
+) -> None:
+    referent = accounts.referent(bron, contributions.theme())
     accounts.coordinator(bron)
     row = contributions.contribution(territory=bron)
-    for climbs in (1, 2):
-        overdue(row)
-        escalation.escalate_overdue()
-        assert get_assignment(row) == (bron, None, climbs)
-    assert list_notified_users() == []
+    assert list_notified_users() == [referent]
+    assert OutgoingEmail.objects.get().once["text"].endswith(f"/moderation/{row.reference}/")
+    with clock.freeze(clock.now() + timedelta(minutes=10)):
+        contributions.contribution(territory=bron)
+        Contribution.objects.update(is_urgent=is_urgent)
+        assert list_notified_users() == [referent] * at_once
+        assert list_notified_users(60) == [referent] * 2
+
+
+def test_an_import_of_400_listings_sends_a_referent_one_email(bron: Territory, db: None) -> None:
+    referent = accounts.referent(bron, contributions.theme())
+    for batch in range(2):
+        lines = "".join(f"{batch}-{at};Panier {batch}-{at};Des légumes.;manger;Bron\n" for at in range(200))
+        run_import(read(bron, f"id;Nom;Description;Catégorie;Commune\n{lines}"))
+        assert list_notified_users(1) == []
+    assert list_notified_users() == list_notified_users(120) == [referent]
+    assert OutgoingEmail.objects.get().once["subject"] == "400 propositions attendent votre décision"
+
+
+def test_a_referent_is_offered_the_themes_that_residents_choose(bron: Territory, db: None) -> None:
+    contributions.theme()
+    form = InviteForm(user=accounts.coordinator(bron))
+    assert str(form["theme"]).count("<option") == 1 + 15
 
 
 def test_an_active_claim_defers_escalation(bron: Territory, db: None) -> None:

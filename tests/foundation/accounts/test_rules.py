@@ -78,6 +78,8 @@ def test_each_right_reaches_exactly_its_places_and_themes(
 ) -> None:
     user = holder(who, frozenset({Right.SEE, right}))
     others = set(Right) - {Right.SEE, Right.OPERATE, right}  # deciding and coordinating include operating
+    if right == Right.DECIDE:
+        others.remove(Right.EDIT)
     theme_id = themes[slug].pk if slug else None
     place = {"territory_id": places[code].pk, "theme_id": theme_id}
     assert rules.can(user, right, **place) is expected

@@ -150,7 +150,7 @@ def test_the_four_rights_are_separate(bron: Territory, db: None, right: Right) -
     row = contributions.contribution(territory=bron)
     assert rules.can_see(row, by)
     assert rules.can_move(row, Verb.PUBLISH, by) is (right == Right.DECIDE)
-    assert rules.can_move(row, Verb.REVISE, by) is (right == Right.EDIT)
+    assert rules.can_move(row, Verb.REVISE, by) is (right in {Right.EDIT, Right.DECIDE})
     assert rules.has_right(row, by.user, Right.EXPORT) is (right == Right.EXPORT)
 
 

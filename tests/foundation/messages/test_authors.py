@@ -99,15 +99,6 @@ def test_the_receipt_carries_the_private_link_which_is_then_cleared_from_the_row
     assert fiche.secret not in str(OutgoingEmail.objects.values())
 
 
-def test_the_assigned_referents_are_notified(db: None) -> None:
-    place = contributions.commune()
-    referent = accounts.referent(place)
-    row = contributions.proposed(place).contribution
-    assert [email.user for email in actions.notify_assignees(contribution=row)] == [referent]
-    actions.notify_assignees(contribution=row)
-    assert OutgoingEmail.objects.count() == 1
-
-
 def private_path() -> str:
     jobs.send_due()
     found = re.search(r"https?://[^/]+(/follow/\S+)", str(mail.outbox[-1].body))

@@ -12,7 +12,6 @@ from boucle.foundation.accounts.models import Scope
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.messages import actions as messages_actions
 
 BATCH_SIZE = 200  # items per run; the rest wait for the next one
 ScopeKey = tuple[int | None, int | None]  # (territory id, theme id)
@@ -28,7 +27,7 @@ ASSIGNMENT_FIELDS = [
 
 
 def escalate_overdue() -> int:
-    """Escalate overdue items by one level, notify the new assignees and return the count.
+    """Escalate overdue items by one level, and return the count.
 
     Claimed items are skipped until the claim expires. Safe with concurrent workers.
     """
@@ -43,17 +42,9 @@ def _escalate(id_: int) -> bool:
     contribution = Contribution.objects.select_for_update().filter(pk=id_, due_at__lte=clock.now()).first()
     if contribution is None:
         return False
-    before = (contribution.asked_territory_id, contribution.asked_theme_id)
     lifecycle_actions.set_next_assignee(contribution)
-    _save_assignment(contribution, before)
-    return True
-
-
-def _save_assignment(contribution: Contribution, before: ScopeKey) -> None:
-    """Save the assignment. Notify the new assignees if its (territory id, theme id) differs from `before`."""
     contribution.save(update_fields=ASSIGNMENT_FIELDS)
-    if (contribution.asked_territory_id, contribution.asked_theme_id) != before:
-        messages_actions.notify_assignees(contribution=contribution)
+    return True
 
 
 def reassign_unattended() -> int:
@@ -95,7 +86,6 @@ def _reassign(id_: int, staffed: set[ScopeKey]) -> bool:
     contribution = Contribution.objects.select_for_update().filter(pk=id_, due_at__isnull=False).first()
     if contribution is None or (contribution.asked_territory_id, contribution.asked_theme_id) in staffed:
         return False
-    before = (contribution.asked_territory_id, contribution.asked_theme_id)
     lifecycle_actions.set_assignee_and_deadline(contribution)
-    _save_assignment(contribution, before)
+    contribution.save(update_fields=ASSIGNMENT_FIELDS)
     return True

@@ -1,6 +1,5 @@
 """Load what a moderator sees about one contribution: history, possible duplicates, allowed decisions and panels."""
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -42,7 +41,6 @@ class Item:
     kind: registry.Kind
     changes: moderation_changes.Changes
     steps: tuple[HistoryEntry, ...]  # newest first
-    fingerprint: str  # the first and last characters of the history's latest hash
     broken: int | None  # number of the first transition that breaks the hash chain
     similar: tuple[SimilarItem, ...]
     allowed_verbs: frozenset[Verb]
@@ -69,7 +67,6 @@ def build_item(contribution: Contribution, user: User) -> Item:
         kind=kind,
         changes=moderation_changes.compute_changes(contribution),
         steps=tuple(build_history_entry(transition) for transition in reversed(transitions)),
-        fingerprint=_format_fingerprint(transitions),
         broken=lifecycle_queries.find_history_break(contribution, transitions),
         similar=tuple(_list_similar_items(contribution, user, can_merge=Verb.MERGE in allowed_verbs)),
         allowed_verbs=allowed_verbs,
@@ -83,10 +80,6 @@ def build_history_entry(transition: Transition) -> HistoryEntry:
     if transition.role in {Role.REFERENT, Role.COORDINATOR}:
         who = transition.actor.name if transition.actor and transition.actor.name else transition.get_role_display()
     return HistoryEntry(transition, lifecycle_queries.get_transition_label(transition), who)
-
-
-def _format_fingerprint(transitions: Sequence[Transition]) -> str:
-    return f"{transitions[-1].hash[:4]}…{transitions[-1].hash[-4:]}" if transitions else ""
 
 
 def _list_contact_fields(contribution: Contribution) -> list[str]:

@@ -11,7 +11,6 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils import translation
 
-from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, fast_select, ids, wakeup
@@ -213,20 +212,3 @@ def notify_decision(*, transition: Transition, template: Template) -> OutgoingEm
     return notify_author(
         contribution=contribution, template=template, dedupe=f"{template}:{transition.pk}", context=context
     )
-
-
-@transaction.atomic
-def notify_assignees(*, contribution: Contribution) -> list[OutgoingEmail]:
-    """Email the members assigned to a contribution, once per escalation level."""
-    if contribution.asked_territory_id is None:
-        return []
-    people = accounts_queries.list_assignees(contribution.asked_territory_id, contribution.asked_theme_id)
-    return [
-        enqueue_email(
-            template=Template.ESCALATION,
-            dedupe=f"escalation:{contribution.uid}:{contribution.escalation_count}:{person.pk}",
-            user=person,
-            context={**build_contribution_context(contribution), "path": "/moderation/" + contribution.reference + "/"},
-        )
-        for person in people
-    ]
