@@ -48,6 +48,7 @@ def find_a_fiche(page: Page, row: Contribution) -> None:
     page.get_by_label("Où ?").fill("69500")
     page.get_by_role("button", name="Chercher").click()
     expect(page.get_by_role("heading", level=1)).to_contain_text("près de Bron")
+    page.get_by_text("Filtres").click()
     page.get_by_label("Thème").select_option(label="Recharger un appareil")
     page.get_by_label("Ouvert maintenant").check()
     page.get_by_role("button", name="Filtrer").click()
@@ -65,10 +66,10 @@ def test_somebody_finds_help_without_scripts(page_without_scripts: Page, lyon: T
 def test_on_a_telephone_what_was_found_is_on_the_first_screen(page_without_scripts: Page, lyon: Territory) -> None:
     page, row = page_without_scripts, initiatives_factories.published(lyon)
     page.set_viewport_size({"width": 375, "height": 667})
-    page.goto(f"{LIST}?q=recharger")
+    page.goto(LIST)
     found = page.get_by_role("link", name=row.title).first.bounding_box()
     assert found is not None and found["y"] < 667
-    page.get_by_label("Modifier la recherche").check()
+    page.get_by_text("Filtres").click()
     page.get_by_label("Thème").select_option(label="Recharger un appareil")
     page.get_by_role("button", name="Filtrer").click()
     expect(page).to_have_url(re.compile("theme=recharge"))

@@ -34,10 +34,10 @@ def send(page: Page, button: str) -> str:
 
 def offer_help(page: Page, place: Territory) -> str:
     page.goto(f"/t/{place.slug}/neighbours/")
-    page.get_by_role("link", name="Proposer mon aide").click()
+    page.get_by_role("link", name="Devenir bénévole").click()
     page.locator("[name=themes][value=manger]").check()
     page.get_by_label("J’ai 18 ans").check()
-    return send(page, "Proposer mon aide")
+    return send(page, "Devenir bénévole")
 
 
 def ask_for_help(page: Page, place: Territory) -> str:

@@ -129,7 +129,7 @@ def test_a_photo_is_sent_with_its_description(page: Page, tmp_path: Path) -> Non
     file = tmp_path / "porte.jpg"
     file.write_bytes(initiatives_factories.build_image())
     fill(page)
-    page.get_by_text("Pour qui, et une photo").click()
+    page.get_by_text("Pour qui, âge des enfants, photo").click()
     page.get_by_label("Une photo").set_input_files(file)
     page.get_by_label("Description de la photo").fill("Une porte verte")
     page.get_by_role("button", name="Envoyer ma fiche").click()

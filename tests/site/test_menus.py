@@ -197,12 +197,13 @@ def test_residents_are_offered_a_plan_only_once_it_is_public(place, secretary, c
 
 def test_residents_find_the_kit_and_the_parents_space_in_their_menu(place, secretary, client):
     for preset in NotebookPreset:
-        notebook = notebooks_actions.start_preset(territory=place, user=secretary, preset=preset)
+        notebook = notebooks_actions.create_notebook(territory=place, user=secretary, title=preset.value)
+        place.notebooks.filter(pk=notebook.pk).update(preset=preset)
         notebooks_actions.update_notebook(
             notebook=notebook, user=secretary, title=notebook.title, introduction="", is_open=True
         )
     links = read_page(client.get("/t/bron/")).get("region", "Rubriques").all("link")[-2:]
-    assert [(link.text, client.get(link["href"]).status_code) for link in links] == [
+    assert [(link.text, client.get(link["href"], follow=True).status_code) for link in links] == [
         ("Kit d’urgence", 200),
         ("Parents", 200),
     ]

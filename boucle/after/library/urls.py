@@ -5,7 +5,6 @@ from django.urls import path
 from boucle.after.library.articles.views import detail, listing, submit
 from boucle.after.library.articles.views.submit import PAGES
 from boucle.after.library.enquiries import views as enquiries_views
-from boucle.after.library.enums import NotebookPreset
 from boucle.after.library.notebooks import views as notebooks_views
 from boucle.after.library.publications import views as publications_views
 from boucle.after.library.references import views as references_views
@@ -43,7 +42,7 @@ urlpatterns = [
     # Notebooks
     path("t/<slug:slug>/library/notebooks/", notebooks_views.notebook_list, name="notebooks"),
     path("t/<slug:slug>/library/notebooks/new/", notebooks_views.create_notebook, name="new_notebook"),
-    path("t/<slug:slug>/kit/", notebooks_views.open_preset, {"preset": NotebookPreset.KIT}, name="kit"),
+    path("t/<slug:slug>/kit/", notebooks_views.open_kit, name="kit"),
     path("t/<slug:slug>/parents/", notebooks_views.parents_space, name="parents"),
     path("notebooks/<slug:slug>/write/", notebooks_views.write_entry, name="write_in_notebook"),
     path("notebooks/<slug:slug>/entries/<int:entry>/edit/", notebooks_views.adapt_entry, name="adapt_entry"),

@@ -30,6 +30,18 @@ class Audience(models.IntegerChoices):
     HOMELESS = 32, _("People without a home")
     PROFESSIONALS = 64, _("Businesses and producers")
     CARERS = 128, _("Carers and health workers")
+    AGES_0_2 = 256, _("0 to 2 years")
+    AGES_3_5 = 512, _("3 to 5 years")
+    AGES_6_11 = 1024, _("6 to 11 years")
+    AGES_12_17 = 2048, _("12 to 17 years")
+
+
+AGES = (Audience.AGES_0_2, Audience.AGES_3_5, Audience.AGES_6_11, Audience.AGES_12_17)
+PARENTS = "parents"
+# The values of the list's `public` filter that make it the parents' space.
+PARENTS_FILTERS = {PARENTS: _("All ages"), **{age.name.lower(): age.label for age in AGES}}
+CHILDREN_THEME = "enfants"
+BABIES_THEME = "bebes"
 
 
 def decode_audiences(bits: int) -> list[str]:
@@ -39,7 +51,7 @@ def decode_audiences(bits: int) -> list[str]:
 
 @cache
 def _decode_audiences_cached(bits: int) -> tuple[str, ...]:
-    # Cached because there are only 256 bitmasks, and an export may decode a million.
+    # Cached because there are few bitmasks, and an export may decode a million.
     return tuple(audience.name.lower() for audience in Audience if bits & audience)
 
 

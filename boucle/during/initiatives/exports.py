@@ -42,7 +42,7 @@ LABELS = {
     "lon": _("Longitude"),
     "language": _("Language"),
     "variety": _("Type of listing"),
-    "side": _("Intended for"),
+    "side": _("Aim of the listing"),
     "audiences": _("Audience"),
     "starts_on": _("First day"),
     "ends_on": _("Last day"),

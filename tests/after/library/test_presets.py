@@ -1,23 +1,22 @@
-"""The supplied kit and the parents' space."""
+"""The supplied kit and the notebook of a former parents' space."""
 
-from datetime import timedelta
+from importlib import import_module
 
 import pytest
+from django.apps import apps
+from django.db import connection
 from django.test import Client
 from django.utils import translation
 
 from boucle.after.library.models import Notebook
-from boucle.after.library.notebooks import presets
-from boucle.foundation.core import clock
+from boucle.after.library.notebooks import actions, presets
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Transition
 from boucle.foundation.messages import jobs as messages_jobs
-from boucle.foundation.situations.models import Theme
 from tests.after.library.notebooks_helpers import login_client
-from tests.factories import accounts, library
-from tests.html_forms import read_form
+from tests.factories import accounts, initiatives, library
 
 pytestmark = pytest.mark.django_db
 
@@ -55,51 +54,29 @@ def test_an_adapted_sheet_is_printed_and_an_outdated_form_keeps_its_text():
     assert not notebook.created_by.emails.exists()
 
 
-def test_the_parents_space_follows_the_list_and_keeps_out_what_was_removed():
-    place = library.place()
-    Theme.objects.get_or_create(slug="enfants", defaults={"name_fr": "Enfants", "name_en": "Children"})
-    client, _notebook, url = start(place, "parents")
-    fiche = library.article(territory=place, title="Garde du mercredi", theme="enfants").contribution
-    assert fiche.title in Client().get(url).text
-    own = f"{url}add/?reference={fiche.reference}"
-    assert own in client.get(f"{url}edit/").text
-    client.post(own, {"remove": 1})
-    assert fiche.title not in Client().get(url).text
-    client.post(own, {"reference": fiche.reference, "ages": ["3-5"]})
-    assert [Client().get(url, {"age": age}).text.count(fiche.title) for age in ("0-2", "3-5")] == [0, 1]
+def build_former_space(place):
+    user = accounts.coordinator(place)
+    notebook = actions.create_notebook(territory=place, user=user, title="Parents")
+    Notebook.objects.update(preset="parents", is_open=True)
+    return login_client(user), notebook, f"/notebooks/{notebook.slug}/"
 
 
-def test_a_parents_tip_has_ages_and_needs_one_approval():
-    _client, notebook, url = start(library.place(), "parents")
-    with clock.freeze(clock.now() - timedelta(minutes=1)):
-        blank = dict(read_form(Client().get(f"{url}propose/"), "ages"))
-    assert blank.keys().isdisjoint({"hazard", "licence"})
-    Client().post(f"{url}propose/", blank | {"title": "Ombres", "text": "Une lampe.", "ages": "3-5", "consent": "on"})
-    assert "Ombres" not in Client().get(url).text
-    tip = notebook.entries.get().contribution
-    lifecycle_actions.publish(contribution=tip, by=rules.Principal(user=notebook.created_by))
-    assert ["Ombres" in Client().get(url, {"age": age}).text for age in ("0-2", "3-5")] == [False, True]
-
-
-def test_parents_read_and_print_what_suits_their_child():
-    place = library.place()
-    Theme.objects.get_or_create(slug="enfants", defaults={"name_fr": "Enfants", "name_en": "Children"})
-    library.article(territory=place, title="Ligne des familles", theme="enfants")
-    library.article(State.PROPOSED, territory=place, title="Pas relue", theme="enfants")
-    client, _notebook, url = start(place, "parents")
-    for title, ages in (("Biberons", ["0-2"]), ("Devoirs", ["6-11", "12-17"])):
-        client.post(f"{url}write/", {"title": title, "text": "À la salle des fêtes.", "ages": ages})
-    assert Client().get(f"/t/{place.slug}/parents/").url == url
-    titles = ("Ligne des familles", "Biberons", "Devoirs", "Pas relue")
-    for age, shown in (("0-2", [0, 1]), ("12-17", [0, 2]), ("3-5", [0]), ("nonsense", [0, 1, 2])):
-        for path in (url, f"{url}document/html/"):
-            page = Client().get(path, {"age": age}).text
-            assert [at for at, title in enumerate(titles) if title in page] == shown
+def test_a_former_parents_space_keeps_its_tips_and_gives_listings_their_ages():
+    place = initiatives.metropole()
+    _client, notebook, url = build_former_space(place)
+    assert Client().get(url).url == f"/t/{place.slug}/parents/"
+    listing = initiatives.published(place, theme="enfants")
+    notebook.entries.create(contribution=listing, position=1, ages=["3-5"], is_kept=False)
+    migration = import_module("boucle.after.library.migrations.0018_parents_in_the_directory")
+    migration.move_ages(apps, connection.schema_editor())
+    assert [listing.title in Client().get(url, {"age": age}).text for age in ("0-2", "3-5")] == [False, True]
+    assert listing.title not in Client().get(f"/t/{place.slug}/list/?public=ages_0_2").text
+    assert Client().get(f"{url}propose/").url == f"/t/{place.slug}/propose/?public=parents"
 
 
 def test_a_fiche_is_found_by_title_and_placing_it_approves_no_pending_revision():
     place = library.place()
-    client, notebook, url = start(place, "parents")
+    client, notebook, url = build_former_space(place)
     fiche = library.article(territory=place, title="Contes du soir").contribution
     library.article(State.PROPOSED, territory=place, title="Contes secrets")
     assert client.get(f"{url}edit/", {"q": "contes"}).context["found"] == [fiche]

@@ -19,7 +19,7 @@ def test_kind_specific_fields_are_displayed_with_labels(db: None) -> None:
     page = client.get(f"/moderation/{row.reference}/").content.decode()
     assert "Families, People who live alone" in page
     assert "Monday : 9:00 to 12:00" in page
-    assert "I want to help" in page
+    assert "Seeks volunteers" in page
 
 
 def test_what_visitors_reported_is_shown_beside_the_decision(db: None) -> None:

@@ -38,7 +38,7 @@ def test_the_page_asks_one_thing_after_another(lyon: Territory, client: Client) 
     answer = client.get(PROPOSE, headers={"accept-language": "fr"})
     html = answer.content.decode()
     assert answer.status_code == 200
-    assert "Proposer mon aide" in html
+    assert "Proposer une fiche" in html
     assert "no-store" in answer["Cache-Control"]
 
 

@@ -1,6 +1,5 @@
 """Submit and revise articles, with their images and receipt."""
 
-from collections.abc import Sequence
 from typing import Any
 from uuid import UUID
 
@@ -34,7 +33,6 @@ def propose_article(
     form_key: UUID | None = None,
     reuse_of: Article | None = None,
     notebook: Notebook | None = None,
-    ages: Sequence[str] = (),
     upload: ImageUpload | None = None,
 ) -> lifecycle_actions.ProposalResult:
     """Submit an article for moderation, and email a receipt if an address was given.
@@ -58,7 +56,7 @@ def propose_article(
     if proposal.is_new:
         _save_image(proposal.contribution, upload)
         if notebook is not None:
-            notebooks_actions.suggest_entry(notebook=notebook, contribution=proposal.contribution, ages=ages)
+            notebooks_actions.suggest_entry(notebook=notebook, contribution=proposal.contribution)
         messages_actions.send_receipt(
             contribution=proposal.contribution, path=reverse("library:follow", args=[proposal.secret])
         )

@@ -35,12 +35,8 @@ class Notebook(models.Model):
         return self.title
 
     @property
-    def is_live(self) -> bool:
-        """It lists the help for families as it is published. Its entries add ages, comments and other items."""
-        return self.preset == NotebookPreset.PARENTS
-
-    @property
     def has_ages(self) -> bool:
+        """Only a former parents' space has. That space is now a filter of the help directory."""
         return self.preset == NotebookPreset.PARENTS
 
 
@@ -54,7 +50,7 @@ class Entry(models.Model):
     ages = models.JSONField(default=list, blank=True)  # AgeRange values; empty: every age
     position = models.PositiveIntegerField()
     is_kept = models.BooleanField(default=True)  # False: suggested by a reader, awaiting the editors
-    is_hidden = models.BooleanField(default=False)  # removed from a parents' space, which would list it again
+    is_hidden = models.BooleanField(default=False)  # removed from a former parents' space
 
     class Meta:
         ordering = ["notebook", "position", "id"]

@@ -15,7 +15,6 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.core.columns import fit
-from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
@@ -45,21 +44,20 @@ def create_notebook(*, territory: Territory, user: User, title: str, introductio
 
 
 @transaction.atomic
-def start_preset(*, territory: Territory, user: User, preset: NotebookPreset) -> Notebook:
-    """Return the territory's kit or parents' space, after creating and filling it if it has none."""
+def start_kit(*, territory: Territory, user: User) -> Notebook:
+    """Return the territory's kit, after creating and filling it if it has none."""
     accounts_rules.check_coordinate(user, territory.pk)
     Territory.objects.select_for_update().get(pk=territory.pk)  # a double click must not make two
-    if existing := territory.notebooks.filter(preset=preset).first():
+    if existing := territory.notebooks.filter(preset=NotebookPreset.KIT).first():
         return existing
     notebook = create_notebook(
-        territory=territory, user=user, title=str(preset.label), introduction=str(presets.INTRODUCTIONS[preset])
+        territory=territory, user=user, title=str(NotebookPreset.KIT.label), introduction=str(presets.INTRODUCTION)
     )
-    notebook.preset = preset
+    notebook.preset = NotebookPreset.KIT
     notebook.is_open = True
     _save_and_invalidate(notebook)
-    if preset == NotebookPreset.KIT:
-        for sheet in presets.list_kit_sheets():
-            write_entry(notebook=notebook, user=user, content=sheet, chapter=Phase(sheet["phase"]).label.capitalize())
+    for sheet in presets.list_kit_sheets():
+        write_entry(notebook=notebook, user=user, content=sheet, chapter=Phase(sheet["phase"]).label.capitalize())
     return notebook
 
 
@@ -134,25 +132,18 @@ def add_entry(
     return entry
 
 
-def suggest_entry(*, notebook: Notebook, contribution: Contribution, ages: Sequence[str] = ()) -> None:
-    """Record a reader's suggestion. A parents' space shows it once it is published; other editors must accept it."""
-    chapter = site_gettext("Suggested by parents") if notebook.is_live else ""
+def suggest_entry(*, notebook: Notebook, contribution: Contribution) -> None:
+    """Record a reader's suggestion, which the editors must accept."""
     last = notebook.entries.aggregate(last=Max("position"))["last"] or 0
     Entry.objects.get_or_create(
-        notebook=notebook,
-        contribution=contribution,
-        defaults={"position": last + 1, "is_kept": False, "ages": list(ages), "chapter": chapter},
+        notebook=notebook, contribution=contribution, defaults={"position": last + 1, "is_kept": False}
     )
 
 
 @transaction.atomic
 def remove_entry(*, entry: Entry, user: User) -> None:
     notebook = _lock_notebook(entry.notebook, user)
-    if notebook.is_live:
-        hidden = {"is_hidden": True, "position": entry.position}
-        notebook.entries.update_or_create(contribution=entry.contribution, defaults=hidden)
-    else:
-        Entry.objects.filter(pk=entry.pk).delete()
+    Entry.objects.filter(pk=entry.pk).delete()
     _save_and_invalidate(notebook)
 
 

@@ -5,8 +5,8 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy
 
-from boucle.after.library.articles.forms import MANUAL_TYPE_CHOICES, ArticleForm, ProposeForm
-from boucle.after.library.enums import AgeRange, ArticleType
+from boucle.after.library.articles.forms import ArticleForm
+from boucle.after.library.enums import AgeRange
 from boucle.after.library.models import Notebook
 from boucle.foundation.core.fields import LineField, textarea
 from boucle.foundation.core.forms import ModelForm
@@ -51,21 +51,6 @@ class PlacementForm(forms.Form):
         super().__init__(*args, **options)
         if not notebook.has_ages:
             del self.fields["ages"]
-
-
-class TipForm(ProposeForm):
-    """The parents' short form. Its page leaves the article's other fields to their defaults."""
-
-    variety = forms.ChoiceField(choices=MANUAL_TYPE_CHOICES, initial=ArticleType.ARTICLE, widget=forms.HiddenInput)
-    ages = PlacementForm.base_fields["ages"]
-
-    def __init__(self, *args: Any, **options: Any) -> None:
-        super().__init__(*args, **options)
-        self.fields["text"].help_text = ""
-        self.fields["text"].widget = textarea(4)
-        self.fields["consent"].label = gettext_lazy(
-            "I agree to this being published, and freely reused (Licence Ouverte)."
-        )
 
 
 class EntryForm(PlacementForm):

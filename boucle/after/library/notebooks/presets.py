@@ -1,4 +1,4 @@
-"""What the two ready-made notebooks start with: their introductions, and the kit's sheets."""
+"""What the kit starts with: its introduction and its sheets."""
 
 import re
 from pathlib import Path
@@ -6,14 +6,11 @@ from pathlib import Path
 from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
-from boucle.after.library.enums import ArticleType, NotebookPreset
+from boucle.after.library.enums import ArticleType
 
 KIT_DIR = Path(__file__).parents[1] / "data" / "kit"
 SHEET = re.compile(r"^# (?P<phase>\w+) \| (?P<title>[^\n]+)\n(?P<text>.+?)\s*(?=^# |\Z)", re.MULTILINE | re.DOTALL)
-INTRODUCTIONS = {
-    NotebookPreset.KIT: _("Practical sheets to prepare for a crisis, get through it and learn from it."),
-    NotebookPreset.PARENTS: _("Childcare, school, activities and support, by the age of your child."),
-}
+INTRODUCTION = _("Practical sheets to prepare for a crisis, get through it and learn from it.")
 
 
 def list_kit_sheets() -> list[dict[str, str]]:

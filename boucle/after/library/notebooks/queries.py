@@ -15,11 +15,11 @@ from django.utils.translation import gettext as _
 from boucle.after.library.articles import images
 from boucle.after.library.engine import booklet
 from boucle.after.library.engine.booklet import Booklet, Chapter
-from boucle.after.library.enums import AgeRange, ArticleType, Licence, NotebookPreset
+from boucle.after.library.enums import ArticleType, Licence, NotebookPreset
 from boucle.after.library.models import Article, Entry, Notebook
 from boucle.after.library.publications import booklets
 from boucle.after.library.queries import lookups
-from boucle.foundation.core import clock, formatting
+from boucle.foundation.core import formatting
 from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
@@ -49,9 +49,6 @@ class Suggestions:
 
 
 MAX_SUGGESTIONS = 20
-MAX_LIVE_ENTRIES = 100  # the newest; the page links to the whole list
-FAMILY_THEME = "enfants"
-AGES_BY_THEME = {"bebes": [AgeRange.BABY.value]}
 COLLECTABLE_KINDS = ("initiative", "sheet", "lesson")  # found by title; any other kind is added by its reference
 PUBLIC_ENTRIES = Q(entries__is_kept=True, entries__contribution__state=State.PUBLISHED)
 
@@ -93,34 +90,8 @@ def list_chapters(notebook: Notebook, age: str = "") -> list[NotebookChapter]:
 
 
 def list_public_entries(notebook: Notebook) -> list[Entry]:
-    """A live notebook's listings that nobody has annotated are unsaved entries."""
-    stored = _select_entries(notebook).filter(contribution__state=State.PUBLISHED).order_by("position", "id")
-    if not notebook.is_live:
-        return list(stored.filter(is_kept=True))
-    current = stored.filter(contribution__nature__in=PUBLIC_NATURES)
-    current = current.exclude(contribution__initiative__ends_on__lt=clock.today())
-    others = select_family_fiches(notebook.territory).exclude(notebook_entries__notebook=notebook)
-    return [*current, *(build_entry(notebook, each) for each in others[:MAX_LIVE_ENTRIES])]
-
-
-def select_family_fiches(territory: Territory) -> QuerySet[Contribution]:
-    themed = Q(theme__slug=FAMILY_THEME) | Q(theme__parent__slug=FAMILY_THEME)
-    fiches = select_collectable(territory).filter(themed, kind__in=["initiative", "sheet"])
-    return fiches.exclude(initiative__ends_on__lt=clock.today()).select_related("theme", "territory")
-
-
-def build_entry(notebook: Notebook, fiche: Contribution) -> Entry:
-    entry = Entry(notebook=notebook, contribution=fiche, position=0)
-    if notebook.is_live and fiche.theme:
-        entry.chapter = fiche.theme.name
-        entry.ages = AGES_BY_THEME.get(fiche.theme.slug, [])
-    return entry
-
-
-def find_parents_space(place: Territory) -> Notebook | None:
-    """Return the commune's public space, or else its group's."""
-    around = Notebook.objects.filter(territory__inward__inside=place, is_open=True, preset=NotebookPreset.PARENTS)
-    return around.order_by("territory__inward__distance").first()
+    public = _select_entries(notebook).filter(is_kept=True, contribution__state=State.PUBLISHED)
+    return list(public.order_by("position", "id"))
 
 
 def _select_entries(notebook: Notebook) -> QuerySet[Entry]:
@@ -137,8 +108,7 @@ def get_suggestions(notebook: Notebook) -> Suggestions:
 
 
 def list_suggested_entries(notebook: Notebook) -> QuerySet[Entry]:
-    states = [State.PROPOSED] if notebook.is_live else [State.PROPOSED, State.PUBLISHED]
-    return _select_entries(notebook).filter(is_kept=False, contribution__state__in=states)
+    return _select_entries(notebook).filter(is_kept=False, contribution__state__in=[State.PROPOSED, State.PUBLISHED])
 
 
 def list_unpublished_entries(notebook: Notebook) -> list[EntryDisplay]:

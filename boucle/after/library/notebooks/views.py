@@ -14,6 +14,7 @@ from boucle.after.library.enums import AgeRange, ArticleType, NotebookPreset
 from boucle.after.library.models import Entry, Notebook
 from boucle.after.library.notebooks import actions, forms, presets, queries
 from boucle.after.library.publications import documents
+from boucle.during.initiatives.enums import PARENTS
 from boucle.during.initiatives.views.leaflet import build_leaflet_response
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -54,6 +55,8 @@ def _get_readable_notebook(request: HttpRequest, slug: str) -> Notebook:
 def notebook_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Show a notebook's entries by chapter."""
     notebook = _get_readable_notebook(request, slug)
+    if notebook.has_ages and not queries.list_public_entries(notebook):
+        return redirect("library:parents", notebook.territory.slug)
     is_editor = accounts_rules.can_coordinate(request.user, notebook.territory_id)
     context = {
         "notebook": notebook,
@@ -61,9 +64,6 @@ def notebook_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
         "parts": queries.list_chapters(notebook, _get_age(request)),
         "age": _get_age(request),
         "ages": AgeRange.choices if notebook.has_ages else (),
-        "has_more": notebook.is_live
-        and queries.select_family_fiches(notebook.territory).count() > queries.MAX_LIVE_ENTRIES,
-        "list_url": _build_family_list_url(notebook.territory),
         "formats": documents.FORMATS,
         "is_editor": is_editor,
         "suggestion_count": queries.list_suggested_entries(notebook).count() if is_editor else 0,
@@ -111,38 +111,29 @@ def create_notebook(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 
 @member_view("GET", "POST")
-def open_preset(request: MemberRequest, slug: str, preset: NotebookPreset) -> HttpResponseBase:
-    """Go to the territory's kit or parents' space. If it has none, show what it would start with."""
+def open_kit(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """Go to the territory's kit. If it has none, show what it would start with."""
     place = get_object_or_404(Territory, slug=slug)
     accounts_rules.check_coordinate(request.user, place.pk)
     layout.set_page_territory(request, place)
     if request.method == "POST":
-        actions.start_preset(territory=place, user=request.user, preset=preset)
-    if notebook := place.notebooks.filter(preset=preset).first():
+        actions.start_kit(territory=place, user=request.user)
+    if notebook := place.notebooks.filter(preset=NotebookPreset.KIT).first():
         return redirect("library:edit_notebook", notebook.slug)
     context = {
-        "preset": preset,
-        "lede": presets.INTRODUCTIONS[preset],
+        "preset": NotebookPreset.KIT,
+        "lede": presets.INTRODUCTION,
         "phases": Phase.choices,
-        "sheets": presets.list_kit_sheets() if preset == NotebookPreset.KIT else (),
-        "fiches": queries.select_family_fiches(place)[: queries.MAX_LIVE_ENTRIES],
+        "sheets": presets.list_kit_sheets(),
     }
     return render(request, "library/notebooks/preset.html", context)
 
 
 @never_cache
-def parents_space(request: MemberRequest, slug: str) -> HttpResponseBase:
-    """Go to the parents' space or, without one, to the help for families. A coordinator goes to its editing page."""
+def parents_space(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Go to the help directory, filtered for parents."""
     place = get_object_or_404(Territory, slug=slug)
-    if request.method == "POST" or accounts_rules.can_coordinate(request.user, place.pk):
-        return open_preset(request, slug, NotebookPreset.PARENTS)
-    if notebook := queries.find_parents_space(place):
-        return redirect("library:notebook", notebook.slug)
-    return redirect(_build_family_list_url(place))
-
-
-def _build_family_list_url(place: Territory) -> str:
-    return reverse("initiatives:list", args=[place.slug], query={"theme": queries.FAMILY_THEME})
+    return redirect(reverse("initiatives:list", args=[place.slug], query={"public": PARENTS}))
 
 
 def _get_editable_notebook(request: MemberRequest, slug: str) -> Notebook:
@@ -195,12 +186,10 @@ def add_entry(request: MemberRequest, slug: str) -> HttpResponseBase:
     notebook = _get_editable_notebook(request, slug)
     reference = request.GET.get("reference", "")
     fiche = lifecycle_queries.find_by_reference(reference)
-    listed = Entry()
-    if fiche and fiche.is_public:
-        listed = notebook.entries.filter(contribution=fiche).first() or queries.build_entry(notebook, fiche)
-        if "remove" in request.POST:  # a live listing has no stored entry to name
-            actions.remove_entry(entry=listed, user=request.user)
-            return redirect("library:edit_notebook", slug)
+    listed = notebook.entries.filter(contribution=fiche).first() or Entry(notebook=notebook)
+    if "remove" in request.POST:  # a released field
+        actions.remove_entry(entry=listed, user=request.user)
+        return redirect("library:edit_notebook", slug)
     return _entry_page(
         request,
         notebook,

@@ -75,7 +75,7 @@ class InitiativeForm(PlaceForm, HoursForm):
     )
     audiences = forms.MultipleChoiceField(
         label=gettext_lazy("For whom"),
-        help_text=gettext_lazy("Tick nothing when it is for everybody."),
+        help_text=gettext_lazy("Tick nothing when it is for everybody. For children, tick their ages."),
         choices=[(audience.name.lower(), audience.label) for audience in enums.Audience],
         required=False,
         widget=forms.CheckboxSelectMultiple,

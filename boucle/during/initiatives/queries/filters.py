@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models.lookups import GreaterThan
 from django.utils import timezone
 
 from boucle.during.initiatives import enums
@@ -12,15 +13,34 @@ from boucle.during.initiatives.models import OpenSpan
 from boucle.foundation.core import clock
 
 Rows = QuerySet[Any]
+AGE_BITS = sum(enums.AGES)
+IMPLIED_BITS = {"families": AGE_BITS, "young": enums.Audience.AGES_12_17.value}
 
 
 def _filter_by_audience(rows: Rows, value: str) -> Rows:
     """Keep the fiches for the given audience (`public=families`), and the fiches for everybody."""
     bit = enums.encode_audiences([value])
+    if value in enums.PARENTS_FILTERS:
+        return _filter_for_parents(rows, bit)
     if not bit:
         return rows
-    wanted: Rows = rows.alias(wanted=F("initiative__audiences").bitand(bit))
-    return wanted.filter(Q(wanted=bit) | Q(initiative__audiences=0))
+    return rows.filter(_match_audiences(bit | IMPLIED_BITS.get(value, 0)) | Q(initiative__audiences=0))
+
+
+def _filter_for_parents(rows: Rows, age_bit: int) -> Rows:
+    """Keep the fiches about children or for families. One that gives no age suits them all, unless it is on babies."""
+    is_about_children = Q(theme__slug=enums.CHILDREN_THEME) | Q(theme__parent__slug=enums.CHILDREN_THEME)
+    rows = rows.filter(is_about_children | _match_audiences(enums.Audience.FAMILIES | AGE_BITS))
+    if not age_bit:
+        return rows
+    suits_by_default = ~_match_audiences(AGE_BITS)
+    if age_bit != enums.Audience.AGES_0_2:
+        suits_by_default &= ~Q(theme__slug=enums.BABIES_THEME)
+    return rows.filter(_match_audiences(age_bit) | suits_by_default)
+
+
+def _match_audiences(bits: int) -> Q:
+    return Q(GreaterThan(F("initiative__audiences").bitand(bits), 0))
 
 
 def _filter_by_side(rows: Rows, value: str) -> Rows:

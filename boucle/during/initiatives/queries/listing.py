@@ -79,9 +79,11 @@ MAP_LABELS = static_map.MapLabels(_format_pin_label, _format_cluster_label)
 def format_heading(search_filter: filters.Filter) -> str:
     what = _("Open now") if search_filter.is_open_now else _("Help and mutual aid")
     what = search_filter.theme.name if search_filter.theme else what
+    is_for_parents = search_filter.audience in enums.PARENTS_FILTERS
+    what = _("Parents’ space") if is_for_parents else what
     if search_filter.q:
         label = _("“%(words)s”") % {"words": search_filter.q}
-        what = f"{what}, {label}" if search_filter.theme else label
+        what = f"{what}, {label}" if search_filter.theme or is_for_parents else label
     if search_filter.is_around_me:
         return _("%(what)s, around you") % {"what": what}
     if search_filter.place is not None and search_filter.point is not None:
@@ -141,7 +143,15 @@ def list_theme_choices(search_filter: filters.Filter, situation: Situation | Non
 
 def list_audience_choices(search_filter: filters.Filter) -> list[Choice]:
     choices = [(audience.name.lower(), str(audience.label)) for audience in enums.Audience]
+    choices.insert(-len(enums.AGES), (enums.PARENTS, _("Parents’ space")))
     return list_choices(search_filter.audience, _("Everybody"), choices)
+
+
+def list_child_age_links(search_filter: filters.Filter) -> list[tuple[str, str, str]]:
+    """Return the (label, query string, value) of each age in the parents' space, and nothing outside it."""
+    if search_filter.audience not in enums.PARENTS_FILTERS:
+        return []
+    return [(str(label), search_filter.to_query(public=name), name) for name, label in enums.PARENTS_FILTERS.items()]
 
 
 def list_side_choices(search_filter: filters.Filter) -> list[Choice]:

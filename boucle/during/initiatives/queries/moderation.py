@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.during.initiatives import enums, hours
 from boucle.during.initiatives.queries import requests
@@ -11,6 +12,11 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.registry import Panel
 
 PHOTO_KEY_LENGTH = 6  # enough characters to tell two photos apart
+SIDE_LABELS = {
+    enums.Side.NEED: gettext_lazy("Offers help"),
+    enums.Side.GIVE: gettext_lazy("Seeks volunteers"),
+    enums.Side.BOTH: gettext_lazy("Offers help and seeks volunteers"),
+}
 
 
 def format_field(name: str, value: Any) -> str | None:
@@ -18,6 +24,8 @@ def format_field(name: str, value: Any) -> str | None:
         return None
     if name == "audiences":
         return ", ".join(str(audience.label) for audience in enums.Audience if audience.name.lower() in value)
+    if name == "side":
+        return str(SIDE_LABELS.get(value, value))
     if name == "hours":
         week = hours.build_week_table(value, clock.today())
         return "\n".join(f"{day.name} : {day.words}" for day in week)

@@ -24,6 +24,7 @@ KIND = "initiative"
 MAP_ROUTES = maps_views.MapRoutes("initiatives:clusters", "initiatives:fiche", "initiatives:card")
 PAGE_SIZE = 12  # about five phone screens
 DISPLAY_MODES = {"liste": _("List"), "tableau": _("Table"), "carte": _("Map")}
+FOLDED_FILTERS = {"theme", "public", "cote", "genre", "depuis", "ouvert"}
 EXPORT_FORMATS = (("csv", _("CSV (spreadsheet)")), ("geojson", _("GeoJSON (map)")), ("atom", _("Atom (follow)")))
 
 
@@ -59,6 +60,7 @@ def build_list_context(search_filter: filters.Filter, warnings: list[str], param
     page = pagination.get_page(search_filter.changed(size=PAGE_SIZE))
     numbered = pagination.number_page(page, params)
     view = search_filter.view or "liste"
+    ages = listing.list_child_age_links(search_filter)
     has_map = page.rows and view != "tableau"
     map_drawing = static_map.build_list_map(page, listing.MAP_LABELS, numbered.first) if has_map else None
     return {
@@ -67,7 +69,8 @@ def build_list_context(search_filter: filters.Filter, warnings: list[str], param
         "filter_errors": warnings,
         "search_terms": {"q": search_filter.q, "ou": search_filter.ou},
         "view": view,
-        "shows_shelters": not (search_filter.q or search_filter.theme or search_filter.after),
+        "shows_shelters": not (search_filter.q or search_filter.theme or search_filter.after or ages),
+        "ages": ages,
         "views": _list_display_mode_links(search_filter),
         "rows": listing.number_rows(page.rows, numbered.first),
         "drawing": map_drawing,
@@ -78,13 +81,7 @@ def build_list_context(search_filter: filters.Filter, warnings: list[str], param
         "suggestions": [] if page.rows else listing.list_suggestions(search_filter),
         "heading": listing.format_heading(search_filter),
         "order": listing.get_sort_label(search_filter),
-        "fields": _build_filter_choices(search_filter),
-        "hidden_fields": {
-            name: value for name, value in search_filter.parameters().items() if name in {"q", "ou", "lat", "lon"}
-        },
-        "active_filters": {
-            name: value for name, value in search_filter.parameters(apres="").items() if name not in {"q", "ou"}
-        },
+        **_build_search_context(search_filter),
         "formats": exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=True),
         "alternates": exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=False),
         "candidates": [
@@ -93,6 +90,19 @@ def build_list_context(search_filter: filters.Filter, warnings: list[str], param
         "map": maps_views.build_map_config(search_filter, MAP_ROUTES) if page.rows else None,
         "leaflet_query": search_filter.to_query(vue="", apres=""),
         "prefill_query": _build_prefill_query(search_filter),
+    }
+
+
+def _build_search_context(search_filter: filters.Filter) -> dict[str, Any]:
+    return {
+        "fields": _build_filter_choices(search_filter),
+        "hidden_fields": {
+            name: value for name, value in search_filter.parameters().items() if name in {"q", "ou", "lat", "lon"}
+        },
+        "active_filters": {
+            name: value for name, value in search_filter.parameters(apres="").items() if name not in {"q", "ou"}
+        },
+        "filter_count": len(search_filter.parameters().keys() & FOLDED_FILTERS),
     }
 
 
@@ -108,6 +118,7 @@ def _build_prefill_query(search_filter: filters.Filter) -> str:
         "q": search_filter.q,
         "ou": search_filter.ou,
         "theme": search_filter.theme.slug if search_filter.theme else "",
+        "public": search_filter.audience,
     }
     filled = {name: value for name, value in values.items() if value}
     return "?" + urlencode(filled) if filled else ""

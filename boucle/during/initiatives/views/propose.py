@@ -9,6 +9,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.commons.search.fulltext import similarity
+from boucle.during.initiatives import enums
 from boucle.during.initiatives.actions import proposals
 from boucle.during.initiatives.forms import initiative, propose
 from boucle.during.initiatives.models import Initiative, PendingProposal
@@ -120,10 +121,13 @@ def propose_fiche(request: HttpRequest, slug: str) -> HttpResponseBase:
     return PAGES.handle_proposal(request, form, save, {})
 
 
-def _build_initial(request: HttpRequest) -> dict[str, str]:
+def _build_initial(request: HttpRequest) -> dict[str, Any]:
     wanted = {"title": request.GET.get("q", ""), "theme": request.GET.get("theme", "")}
     wanted["commune"] = request.GET.get("ou", "")
-    return {name: text.clean_line(value)[:120] for name, value in wanted.items() if value}
+    initial = {name: text.clean_line(value)[:120] for name, value in wanted.items() if value}
+    if (audience := request.GET.get("public")) in enums.PARENTS_FILTERS:
+        return {"theme": enums.CHILDREN_THEME, "audiences": ["families", audience], **initial}
+    return initial
 
 
 def _find_similar(

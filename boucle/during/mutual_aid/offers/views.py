@@ -88,7 +88,7 @@ def create_offer(request: HttpRequest, slug: str) -> HttpResponseBase:
         )
 
     context = {
-        "title": _("I can help"),
+        "title": _("Become a volunteer"),
         "back": reverse("mutual_aid:start", args=[territory.slug]),
         "back_label": _("Between neighbours"),
     }

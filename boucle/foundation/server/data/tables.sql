@@ -1357,6 +1357,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('library', '0014_live
 INSERT INTO django_migrations (app, name, applied) VALUES ('library', '0015_standard_field_names', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('library', '0016_more_hazards', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('library', '0017_enquiries_and_hidden_entries', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('library', '0018_parents_in_the_directory', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('live', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('mfa', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('mfa', '0002_authenticator_timestamps', CURRENT_TIMESTAMP);

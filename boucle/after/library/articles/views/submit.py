@@ -6,6 +6,7 @@ An article can also be submitted as a "reuse" (an account of reproducing another
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -16,9 +17,9 @@ from boucle.after.library.articles import actions, forms
 from boucle.after.library.enums import ArticleType
 from boucle.after.library.models import Article, Notebook
 from boucle.after.library.notebooks import queries as notebooks_queries
-from boucle.after.library.notebooks.forms import TipForm
 from boucle.after.library.queries import lookups
 from boucle.after.library.views import base
+from boucle.during.initiatives.enums import PARENTS
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -59,11 +60,6 @@ class ArticlePages(ContributionPages):
         actions.revise_article(
             article=own, content=form.content(), by=by, note=data["note"], seen=data["seen"], upload=form.upload
         )
-
-
-class TipPages(ArticlePages):
-    templates = {"propose": "library/contribution/tip.html"}
-    what_follows = gettext_lazy("It appears in the parents’ space once a referent has read it.")
 
 
 PAGES = ArticlePages()
@@ -111,8 +107,9 @@ def propose_for_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
     if notebook is None or not notebook.is_open:
         raise Http404
     layout.set_page_territory(request, notebook.territory)
-    title = _("Share a tip") if notebook.is_live else _("Suggest an article for this notebook")
-    context = {"title": title, "back": reverse("library:notebook", args=[slug])}
+    if notebook.has_ages and request.method != "POST":
+        return redirect(reverse("initiatives:propose", args=[notebook.territory.slug], query={"public": PARENTS}))
+    context = {"title": _("Suggest an article for this notebook"), "back": reverse("library:notebook", args=[slug])}
     context["back_label"] = notebook.title
     return _serve_proposal_form(request, notebook.territory, {}, context, notebook=notebook)
 
@@ -128,10 +125,7 @@ def _serve_proposal_form(
 ) -> HttpResponseBase:
     """Show or submit the article form. `original` is the article being reproduced, if any."""
     visitor = guard_rules.get_visitor(request)
-    is_tip = notebook is not None and notebook.is_live
-    pages = TipPages() if is_tip else PAGES
-    form_class = TipForm if is_tip else forms.ProposeForm
-    form = form_class(
+    form = forms.ProposeForm(
         _get_form_data(request, original), request.FILES or None, territory=place, visitor=visitor, initial=initial
     )
 
@@ -146,11 +140,10 @@ def _serve_proposal_form(
             form_key=form.cleaned_data["key"],
             reuse_of=original,
             notebook=notebook,
-            ages=form.cleaned_data.get("ages", ()),
             upload=form.upload,
         )
 
-    return pages.handle_proposal(request, form, submit, {**context, "original": original, "notebook": notebook})
+    return PAGES.handle_proposal(request, form, submit, {**context, "original": original, "notebook": notebook})
 
 
 def _get_form_data(request: HttpRequest, original: Article | None) -> Any:
