@@ -108,7 +108,7 @@ DECLARED = {
     Access.READ: {
         "dominos": (
             "measures_csv_whole moment_whole needs_csv_whole ranking_whole run_whole schedule_csv_whole "
-            "service_whole services_csv_whole services_whole timeline_csv_whole"
+            "service_whole services_csv_whole services_whole timeline_csv_whole inventory_whole power_cut"
         ),
         "moderation": "contacts",
     },

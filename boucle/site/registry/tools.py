@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.after.library.enums import ArticleType, NotebookPreset
 from boucle.after.library.models import Article, Draft, Notebook
-from boucle.before.dominos.models import Inventory
+from boucle.before.dominos.models import Inventory, PowerCut
 from boucle.during.mutual_aid.models import Campaign, Circle, InterestCall, RegisteredPerson
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.together.consultations.models import Survey
@@ -78,7 +78,7 @@ DOMINOS = Tool(
     _("See which services a power cut would stop, and in what order."),
     "workflow",
     "dominos:list",
-    (_select(Inventory),),
+    (_select(Inventory), _select(PowerCut, "plan__territory")),
 )
 ACTORS = Tool(
     "actors",

@@ -1,6 +1,7 @@
 """Inventory pages for the public, the crisis staff and the inventory's manager."""
 
 import gzip
+import re
 import uuid
 
 import pytest
@@ -10,6 +11,7 @@ from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.dominos.models import Attachment, Challenge, Dependency, Inventory, Schedule
+from boucle.before.dominos.runs import actions as runs_actions
 from boucle.before.plans.models import Note, Section
 from boucle.before.plans.registry import list_panels
 from boucle.foundation.accounts.models import User
@@ -58,7 +60,7 @@ def test_no_public_page_reveals_the_name_place_or_code_of_a_private_service(
     """For a stranger, and for the crisis staff on the public URL."""
     for reader in (client, log_in(Client(), dominos.manager(made))):
         for page in every_public_page(made, schedule):
-            text = reader.get(page).content.decode()
+            text = reader.get(page + ("&" if "?" in page else "?") + "public=1").content.decode()
             asked = text.replace("why=secret1", "").replace("why%3Dsecret1", "")  # their input
             assert ("Personne cachée" in asked, "secret1" in asked, "45.7333" in asked) == (False, False, False), page
 
@@ -74,6 +76,7 @@ def test_only_the_crisis_staff_sees_private_services(client: Client, made: Inven
         url("services_whole", made.slug),
         url("service_whole", made.slug, "secret1"),
         url("services_csv_whole", made.slug),
+        url("inventory_whole", made.slug),
         url("ranking_whole", made.slug, schedule.slug),
         url("moment_whole", made.slug, schedule.slug),
     ]
@@ -86,10 +89,59 @@ def test_only_the_crisis_staff_sees_private_services(client: Client, made: Inven
     assert "Personne cachée 1" in staff.get(pages[1]).content.decode()
 
 
+def test_staff_get_the_staff_version_unless_they_ask_for_a_preview(made: Inventory, schedule: Schedule) -> None:
+    staff = log_in(Client(), accounts.referent(made.territory))
+    routes = {"inventory": [], "services": [], "service": ["mast"], "run": [schedule.slug], "ranking": [schedule.slug]}
+    for name, args in routes.items():
+        page = url(name, made.slug, *args)
+        assert staff.get(f"{page}?t=9")["Location"] == url(f"{name}_whole", made.slug, *args) + "?t=9"
+        assert "n’y figurent pas" in staff.get(f"{page}?public=1").text
+
+
+def test_every_vital_site_is_listed_and_an_empty_size_is_unknown(
+    client: Client, made: Inventory, schedule: Schedule
+) -> None:
+    for people in range(9):
+        home = dominos.service(made, f"home{people}", "care_home", people=people, is_vital=True)
+        dominos.need(home, made.services.get(code="feeder"))
+    page = client.get(url("run", made.slug, schedule.slug), {"show": "people"})
+    assert [people for _kind, _when, name, people in page.context["vital"] if "home" in name] == [
+        "inconnu",
+        *"12345678",
+    ]
+    assert "Service home0" in page.context["timeline"].description
+
+
+def test_a_run_has_no_jargon_no_tick_and_no_commune_compared_with_itself(made: Inventory, schedule: Schedule) -> None:
+    client = manager_client(made)
+    queued = runs_actions.queue_computation(
+        schedule=schedule, user=dominos.manager(made), draws=100, seed=1, is_whole=True
+    )
+    runs_actions.run_computation(queued.pk)
+    run = url("run_whole", made.slug, schedule.slug)
+    managed = [url("schedules", made.slug), url("schedule", made.slug, schedule.slug), url("measures", made.slug)]
+    for page in (f"{run}?t=1190", f"{run}?show=people", f"{run}ranking/", *managed):
+        assert (
+            re.findall("(?i)qui bougent|personnes?-heure|p·h|tirage|horaire|notice is-success", client.get(page).text)
+            == []
+        )
+    context = client.get(run).context
+    assert (context["fairness"], [chart.key for chart in context["shares"]]) == (None, ["people"])
+
+
+def test_a_rotation_is_not_offered_but_its_released_fields_work(made: Inventory) -> None:
+    client = manager_client(made)
+    page = url("schedules", made.slug)
+    assert 'name="rotation"' not in client.get(page).text
+    assert client.post(page, {"rotation": 1}).status_code == 400
+    client.post(page, {"rotation": 1, "country": "BE", "first": "2026-12-01", "days": 2, "season": "essai"})
+    assert made.schedules.filter(season="essai").count() == 2
+
+
 def test_a_draft_inventory_is_visible_to_its_staff_only(client: Client) -> None:
     draft = dominos.town(is_open=False)
     assert client.get(url("inventory", draft.slug)).status_code == 404
-    assert log_in(client, accounts.referent(draft.territory)).get(url("inventory", draft.slug)).status_code == 200
+    assert log_in(client, accounts.referent(draft.territory)).get(url("inventory_whole", draft.slug)).status_code == 200
 
 
 def test_a_run_is_rendered_in_a_bounded_number_of_queries(
@@ -251,7 +303,7 @@ def test_the_point_of_a_service_may_be_its_address(made: Inventory) -> None:
     manager_client(made).post(url("new_service", made.slug), {**entered, "point": "3 r de la republique"})
     service = made.services.get(code="x")
     assert (service.lat, service.lon) == (45.7334, 4.9117)
-    listed = manager_client(made).get(url("services", made.slug)).content.decode()
+    listed = manager_client(made).get(url("services_whole", made.slug)).content.decode()
     assert 'data-lat="45.7334" data-lon="4.9117"' in listed
 
 
@@ -302,7 +354,7 @@ def test_a_measure_may_have_a_start_time_which_every_page_displays(made: Invento
     client.post(url("measures", made.slug), {**entered, "start": "18:00"})
     row = made.measures.get(name="Groupe")
     assert [(one.value, one.start) for one in row.parts.all()] == [(6.0, 1080)]
-    pages = [url("measures", made.slug), url("run", made.slug, schedule.slug)]
+    pages = [url("measures", made.slug), url("run_whole", made.slug, schedule.slug)]
     assert ["dès 18\xa0h" in client.get(page).content.decode() for page in pages] == [True, True]
     assert "Groupe,mast,feeder,autonomy,6:00,18:00,," in client.get(url("measures_csv", made.slug)).content.decode()
     assert client.post(url("measures", made.slug), {**entered, "start": "le soir"}).status_code == 422

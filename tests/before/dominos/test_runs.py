@@ -94,12 +94,13 @@ def test_a_service_that_holds_has_no_causal_chain(made: Inventory) -> None:
 
 
 def test_a_rotation_is_fair_when_everybody_is_cut_alike(made: Inventory) -> None:
+    dominos.service(made, "other", "feeder", place=None)
     one, two = dominos.schedule(made), dominos.schedule(made, tranche="5", name="Le lendemain")
     made.refresh_from_db()
     found = fairness.build_fairness_report(made, one, is_whole=False)
     assert two.season == one.season
     assert found is not None
-    assert [value for _label, value, _unit in found.counts] == ["3,00", "0", "× 1", "0,00", "1,00"]
+    assert [value for _label, value, _unit in found.counts] == ["3,00", "0", "× 1"]
 
 
 def test_the_public_files_give_the_figures_of_the_public_page(found: Run) -> None:
@@ -147,13 +148,13 @@ def test_a_gate_without_its_private_supplier_requires_no_more_than_it_has() -> N
 def request_computation(made: Inventory) -> Computed:
     schedule = dominos.schedule(made)
     runs_actions.queue_missing_computations()
-    return Computed.objects.get(schedule=schedule)
+    return Computed.objects.get(schedule=schedule, is_whole=False)
 
 
 def test_the_worker_queues_missing_computations_once() -> None:
-    row = request_computation(dominos.town())
+    request_computation(dominos.town())
     runs_actions.queue_missing_computations()
-    assert list(Computed.objects.values_list("pk", "stage")) == [(row.pk, Stage.WAITING)]
+    assert sorted(Computed.objects.values_list("is_whole", "stage")) == [(False, Stage.WAITING), (True, Stage.WAITING)]
 
 
 def test_what_is_computed_holds_bands_measures_and_rankings(made: Inventory) -> None:
@@ -183,9 +184,9 @@ def test_what_was_computed_from_another_revision_is_not_shown(made: Inventory) -
     schedule.inventory.refresh_from_db()
     assert results.find_results(schedule, is_whole=False).row is None
     runs_actions.queue_missing_computations()
-    [new] = Computed.objects.filter(stage=Stage.WAITING)
+    [new] = Computed.objects.filter(stage=Stage.WAITING, is_whole=False)
     runs_actions.run_computation(new.pk)
-    assert Computed.objects.count() == 1
+    assert Computed.objects.filter(is_whole=False).count() == 1
 
 
 def test_a_failed_computation_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:

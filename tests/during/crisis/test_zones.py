@@ -7,6 +7,7 @@ from uuid import uuid4
 import pytest
 from django.urls import reverse
 
+from boucle.before.dominos.power_cut import actions as power_cut_actions
 from boucle.before.town.enums import Content
 from boucle.commons.moderation.actions import close
 from boucle.during.crisis.alerts.actions import outdated, publication
@@ -100,6 +101,17 @@ def test_a_drawing_finds_people_sites_subscribers_and_failures_and_acts_on_them(
     initial = client.get(url).context["form"].initial
     client.post(url, {**initial, "expires_at": initial["expires_at"].isoformat()})
     assert PublicAlert.objects.get().polygon
+
+
+def test_without_an_inventory_a_flood_stops_the_sites_of_the_power_cut_test(client, crew):
+    addresses.load(HOUSES)
+    plan = plans.plan(crew.room.situation.territory)
+    plan_entries.entry(
+        plan_entries.section(Content.STAKES, plan), name="Forage", variety="network", lat=45.73, lon=4.91
+    )
+    answers = {"duration": 180, "water": "tower", "water_reserve": 60, "radio": "no", "devices": 0}
+    power_cut_actions.save_answers(plan=plan, user=plan.created_by, answers=answers)
+    assert "Eau du robinet" in post_zone(client, crew, drawing=SQUARE).text
 
 
 def test_a_drawing_is_on_the_overview_and_its_public_map_shows_nothing_else(client, crew):

@@ -19,6 +19,7 @@ from boucle.foundation.files.cells import dates, statuses, weekly_hours
 HEADER_ALIASES = {
     **reading_plan.SCHEDULE_HEADERS,
     "horaire": "event",
+    "scenario": "event",
     "schedule": "event",
     "jour": "day",
     "date": "day",

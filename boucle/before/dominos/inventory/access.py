@@ -1,5 +1,7 @@
 """Lookups, permission checks and rendering shared by the inventory views."""
 
+from collections.abc import Callable
+from functools import wraps
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
@@ -9,7 +11,7 @@ from django.utils.translation import gettext_lazy
 
 from boucle.before.dominos import rules
 from boucle.before.dominos.inventory import queries
-from boucle.before.dominos.models import Inventory, Schedule
+from boucle.before.dominos.models import Inventory, PowerCut, Schedule
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import page_cache
@@ -19,7 +21,7 @@ from boucle.foundation.situations.views import layout
 
 READER_ROUTES = (
     "run", "ranking", "services", "service", "services_csv", "needs_csv", "measures_csv", "schedule_csv",
-    "timeline_csv", "moment",
+    "timeline_csv", "moment", "inventory",
 )  # fmt: skip
 MANAGE_TABS: tuple[tuple[str, Any], ...] = (
     ("dashboard", gettext_lazy("Progress")),
@@ -30,6 +32,27 @@ MANAGE_TABS: tuple[tuple[str, Any], ...] = (
     ("measures", gettext_lazy("Measures")),
     ("challenges", gettext_lazy("Contested figures")),
 )
+
+
+def redirect_staff(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
+    """Send staff from a public page to its staff version, unless they preview it with `?public`."""
+
+    @wraps(view)
+    def wrapper(request: HttpRequest, *, is_whole: bool, **path: str) -> HttpResponseBase:
+        if not request.user.is_authenticated:
+            return view(request, is_whole=is_whole, **path)
+        inventory = _get_inventory_or_404(request, path["slug"])
+        if "public" in request.GET or not rules.is_staff(inventory, request.user):
+            return view(request, is_whole=is_whole, **path)
+        if test := PowerCut.objects.filter(inventory=inventory).first():
+            return page_cache.mark_private(redirect("dominos:power_cut", test.plan.slug))
+        if is_whole:
+            return view(request, is_whole=True, **path)
+        assert request.resolver_match is not None
+        url = reverse(f"{request.resolver_match.view_name}_whole", kwargs=path, query=request.GET)
+        return page_cache.mark_private(redirect(url))
+
+    return wrapper
 
 
 def _get_inventory_or_404(request: HttpRequest, slug: str) -> Inventory:

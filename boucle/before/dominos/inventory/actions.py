@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from boucle.before.dominos import rules
 from boucle.before.dominos.enums import Confidence, Gate
 from boucle.before.dominos.inventory.library import Addition, list_rules, preview_rules
-from boucle.before.dominos.models import Challenge, Dependency, Inventory, Provenance, Service
+from boucle.before.dominos.models import Challenge, Dependency, Inventory, PowerCut, Provenance, Service
 from boucle.before.dominos.models.provenance import Figure
 from boucle.before.dominos.queries import figures
 from boucle.before.dominos.queries.figures import FigureSource
@@ -105,6 +105,7 @@ def _index_challenges(inventory: Inventory) -> None:
 def bump_revision(inventory: Inventory) -> Inventory:
     """Invalidate the inventory's computed results and cached pages."""
     Inventory.objects.filter(pk=inventory.pk).update(revision=F("revision") + 1)
+    PowerCut.objects.filter(inventory=inventory).update(inventory=None, schedule=None)  # no longer a mere copy
     territories_actions.bump_revision(territory_id=inventory.territory_id)
     inventory.refresh_from_db(fields=["revision"])
     return inventory

@@ -30,14 +30,10 @@ MAX_CHALLENGES = 20
 
 def list_inventories(territory: Territory, *, drafts: bool = False) -> QuerySet[Inventory]:
     near = Q(territory__outward__outside=territory) | Q(territory__inward__inside=territory)
-    inventories = Inventory.objects.filter(near).select_related("territory")
+    inventories = Inventory.objects.filter(near, power_cut=None).select_related("territory")
     is_granted = Q(territory__in=select_granting_ids([territory.pk], GroupAccess.NAMES) if drafts else [])
     inventories = inventories.filter(Q(opened_at__isnull=False) | is_granted)
-    counted = inventories.annotate(
-        service_count=Count("services", filter=Q(services__is_open=True), distinct=True),
-        schedule_count=Count("schedules", distinct=True),
-    )
-    return counted.order_by("name", "id").distinct()
+    return inventories.order_by("name", "id").distinct()
 
 
 def list_schedules(inventory: Inventory) -> QuerySet[Schedule]:
@@ -94,8 +90,12 @@ def get_town(inventory: Inventory, *, is_whole: bool) -> Town:
 
 def _compile_town(inventory: Inventory, is_whole: bool) -> Town:
     services = list(list_services(inventory, is_whole=is_whole).order_by("code"))
+    needs = _list_dependencies(inventory, {service.pk for service in services})
+    return build_town(services, needs, is_whole=is_whole)
+
+
+def build_town(services: list[Service], dependency_rows: list[Dependency], *, is_whole: bool) -> Town:
     rows = {service.pk: row for row, service in enumerate(services)}
-    dependency_rows = _list_dependencies(inventory, rows)
     return Town(
         model.compile(build_service_arrays(services), _build_dependency_arrays(dependency_rows, rows)),
         services,
@@ -105,15 +105,15 @@ def _compile_town(inventory: Inventory, is_whole: bool) -> Town:
     )
 
 
-def _list_dependencies(inventory: Inventory, rows: dict[int, int]) -> list[Dependency]:
-    """List the dependencies between the services in `rows`.
+def _list_dependencies(inventory: Inventory, ids: set[int]) -> list[Dependency]:
+    """List the dependencies between the services with these ids.
 
     Leaving out private services may leave an "at least k" group with fewer than k suppliers. Its k (`need`) is then
     lowered to the number that remain.
     """
     dependencies = Dependency.objects.filter(service__inventory=inventory).order_by("service__code", "pk")
     remaining = [
-        dependency for dependency in dependencies if dependency.service_id in rows and dependency.supplier_id in rows
+        dependency for dependency in dependencies if dependency.service_id in ids and dependency.supplier_id in ids
     ]
     sizes = Counter(map(_get_gate_key, remaining))
     for dependency in remaining:
@@ -173,14 +173,10 @@ def count_services_by_kind(town: Town) -> list[tuple[str, int]]:
     return [(str(Kind(kind).label), count) for kind, count in sorted(found.items(), key=lambda one: (-one[1], one[0]))]
 
 
-def count_figures_by_confidence(inventory: Inventory) -> list[tuple[str, int]]:
-    open_services = Q(service__inventory=inventory, service__is_open=True)
-    open_needs = Q(
-        dependency__service__inventory=inventory,
-        dependency__service__is_open=True,
-        dependency__supplier__is_open=True,
-    )
-    last = Provenance.objects.filter(open_services | open_needs).values("service", "dependency", "figure")
+def count_figures_by_confidence(inventory: Inventory, *, is_whole: bool) -> list[tuple[str, int]]:
+    services = list_services(inventory, is_whole=is_whole)
+    is_shown = Q(service__in=services) | Q(dependency__service__in=services, dependency__supplier__in=services)
+    last = Provenance.objects.filter(is_shown).values("service", "dependency", "figure")
     ids = last.annotate(last=Max("pk")).values("last")
     counted = Provenance.objects.filter(pk__in=ids).order_by().values("confidence").annotate(count=Count("pk"))
     by_code = {item["confidence"]: item["count"] for item in counted}

@@ -3,6 +3,7 @@
 from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext
 
 from boucle.before.dominos.enums import (
     FRAIL_VULNERABILITIES,
@@ -15,6 +16,7 @@ from boucle.before.dominos.enums import (
     Vulnerability,
 )
 from boucle.before.dominos.models.inventory import Inventory
+from boucle.foundation.core import formatting
 from boucle.foundation.territories.models import Territory
 
 MAX_MINUTES = 366 * 24 * 60  # a year
@@ -98,6 +100,17 @@ class Service(models.Model):
 
     def __str__(self) -> str:
         return self.name
+
+    @property
+    def is_size_unknown(self) -> bool:
+        """An empty size is stored as 0, which is true of a pump but never of a clinic."""
+        return not self.people and self.kind in (*PUBLIC_FACILITY_KINDS, *HOME_KINDS)
+
+    @property
+    def people_label(self) -> str:
+        if self.is_size_unknown:
+            return pgettext("number of people", "unknown")
+        return formatting.format_integer(self.people) if self.people else "–"
 
     @property
     def must_be_private(self) -> bool:

@@ -1,17 +1,19 @@
-"""Turn a plan's sites and the answers into services and dependencies, without saving them.
+"""Turn the town's records and the answers into services and dependencies, without saving them.
 
 The whole town is cut at once, so neither positions nor the layout of the network are needed.
 """
 
+import zlib
 from dataclasses import dataclass, field
 from typing import Any
 
 from django.utils.translation import gettext as _
 
 from boucle.before.dominos.engine.reading import KIND_SYNONYMS
-from boucle.before.dominos.enums import VITAL_KINDS, Kind, Vulnerability
+from boucle.before.dominos.enums import VITAL_KINDS, Kind
 from boucle.before.dominos.inventory import library
-from boucle.before.dominos.models.nodes import MAX_MINUTES, Service
+from boucle.before.dominos.inventory import queries as inventory_queries
+from boucle.before.dominos.models.nodes import MAX_MINUTES, Dependency, Service
 from boucle.before.plans.models import Plan
 from boucle.before.town.enums import MEETING_PLACES, StakeType
 from boucle.before.town.models import Refuge, Stake
@@ -33,8 +35,8 @@ SITE_KINDS: dict[str, str] = {
 UTILITY_TYPES = (StakeType.NETWORK, StakeType.PRIORITY)
 # Any other site is assumed to have no backup until somebody says so.
 USUALLY_BACKED_UP = (Kind.HOSPITAL, Kind.EMERGENCY, Kind.MAST, Kind.EXCHANGE, Kind.DEVICES)
-# The town's electricity and tap water stand for these.
-MERGED_KINDS = (Kind.FEEDER, Kind.SUBSTATION, Kind.GENERATOR, Kind.RESERVOIR)
+# These sites are part of a network, and stop with it.
+NETWORKS: dict[str, str] = {Kind.FEEDER: GRID, Kind.SUBSTATION: GRID, Kind.RESERVOIR: WATER}
 
 
 @dataclass(frozen=True)
@@ -47,26 +49,15 @@ class Site:
     is_vital: bool = True
     minutes: int | None = None  # its autonomy, if the plan gives one
 
-    @property
-    def fields(self) -> dict[str, Any]:
-        typical = library.get_typical_values(self.kind)
-        return {
-            "name": fit(Service, "name", self.name).strip(),
-            "kind": self.kind,
-            "people": self.people or 0,
-            "lat": self.point[0],
-            "lon": self.point[1],
-            "is_vital": self.is_vital,
-            "restart": typical.get("restart", 0),
-            "vulnerability": typical.get("vulnerability", Vulnerability.EVERYBODY),
-        }
-
 
 @dataclass(frozen=True)
 class Reserve:
     minutes: tuple[int, int, int] = (0, 0, 0)  # minimum, likely, maximum
     is_assumed: bool = True
-    source: str = ""
+
+    @property
+    def likely(self) -> int:
+        return self.minutes[1]
 
 
 @dataclass
@@ -76,7 +67,7 @@ class Draft:
 
 
 def list_sites(plan: Plan) -> list[Site]:
-    """Return the places that may have a generator, vital ones first."""
+    """Return the town's sites, vital ones first."""
     post = _("Municipal crisis centre") if plan.territory.country == "BE" else _("Municipal command post")
     stakes = select_records(Stake, plan.territory).exclude(variety__in=MEETING_PLACES)
     shelters = select_records(Refuge, plan.territory)
@@ -84,8 +75,7 @@ def list_sites(plan: Plan) -> list[Site]:
     sites = [*map(_convert_stake, stakes.exclude(variety=StakeType.VULNERABLE)), *map(_convert_shelter, shelters)]
     if not any(map(_pumps_drinking_water, sites)):
         sites.append(Site(PUMP, _("Drinking water pumps"), Kind.PUMP))
-    kept = [site for site in sites if site.kind not in MERGED_KINDS]
-    return [Site(POST, post), *sorted(kept, key=lambda site: not site.is_vital)]
+    return [Site(POST, post), *sorted(sites, key=lambda site: not site.is_vital)]
 
 
 def build_draft(plan: Plan, answers: dict[str, Any]) -> Draft:
@@ -98,6 +88,9 @@ def build_draft(plan: Plan, answers: dict[str, Any]) -> Draft:
     grid = Site(GRID, _("Mains electricity"), Kind.FEEDER, people, is_vital=False)
     draft = Draft([grid, Site(WATER, _("Tap water"), Kind.RESERVOIR, people), *sites])
     for site in sites:
+        if site.kind in NETWORKS:
+            draft.needs[site.code, NETWORKS[site.kind]] = _declare(0)
+            continue
         draft.needs[site.code, GRID] = _choose_backup(site, answers.get(f"generator_{site.code}", ""), country)
         if site.kind in (Kind.CARE_HOME, Kind.HOSPITAL):
             draft.needs[site.code, WATER] = _assume(Kind.CARE_HOME, Kind.RESERVOIR, country)
@@ -106,6 +99,30 @@ def build_draft(plan: Plan, answers: dict[str, Any]) -> Draft:
             reserve = _assume(Kind.RESERVOIR, Kind.PUMP, country) if stored is None else _declare(stored)
             draft.needs[WATER, site.code] = reserve
     return draft
+
+
+def compile_draft(draft: Draft) -> inventory_queries.Town:
+    services = {site.code: _build_service(site) for site in draft.sites}
+    needs = []
+    for (code, supplier), reserve in draft.needs.items():
+        low, likely, high = reserve.minutes
+        needs.append(Dependency(service=services[code], supplier=services[supplier], low=low, likely=likely, high=high))
+    return inventory_queries.build_town(list(services.values()), needs, is_whole=True)
+
+
+def _build_service(site: Site) -> Service:
+    return Service(
+        pk=-zlib.crc32(site.code.encode()),  # the same at each reading, and never that of a stored service
+        code=site.code,
+        name=fit(Service, "name", site.name).strip(),
+        kind=site.kind,
+        people=site.people or 0,
+        lat=site.point[0],
+        lon=site.point[1],
+        is_vital=site.is_vital,
+        is_open=False,
+        restart=library.get_typical_values(site.kind).get("restart", 0),
+    )
 
 
 def _convert_stake(stake: Stake) -> Site:
@@ -128,8 +145,8 @@ def _pumps_drinking_water(site: Site) -> bool:
 
 
 def _choose_backup(site: Site, answer: str, country: str) -> Reserve:
-    if answer.isdecimal():
-        return _declare(60 * int(answer))
+    if answer not in ("", UNTIMED):
+        return _declare(round(60 * float(answer)))
     if site.minutes is not None and (site.minutes or answer != UNTIMED):
         return _declare(site.minutes)
     if answer == UNTIMED and site.kind != Kind.HOSPITAL:
@@ -143,4 +160,4 @@ def _declare(minutes: int) -> Reserve:
 
 def _assume(kind: str, supplier: str, country: str) -> Reserve:
     rule = next(each for each in library.list_rules(country) if (each.service, each.supplier) == (kind, supplier))
-    return Reserve((rule.low, rule.likely, rule.high), source=_(rule.source))
+    return Reserve((rule.low, rule.likely, rule.high))

@@ -20,12 +20,14 @@ MAX_SITES_ASKED = 500  # a request may post only so many fields; further sites k
 class GeneratorField(forms.ChoiceField):
     is_conditional = True  # hides “(optional)”: the first choice says as much
 
-    def __init__(self, site: draft.Site) -> None:
+    def __init__(self, site: draft.Site, stored: str) -> None:
         default = str(UNKNOWN[1])
         if site.minutes is not None:
             default = _("As in the plan: %(delay)s") % {"delay": formatting.format_duration(site.minutes)}
         choices = [("", default), ("0", _("No generator")), (draft.UNTIMED, _("Yes, duration unknown"))]
         choices += [(str(hours), _("Yes, for %(hours)s h") % {"hours": hours}) for hours in GENERATOR_HOURS]
+        if stored not in dict(choices):  # corrected by hand in an earlier release
+            choices.append((stored, formatting.format_duration(round(60 * float(stored)))))
         super().__init__(label=site.name, choices=choices, required=False)
 
 
@@ -33,7 +35,7 @@ class QuestionsForm(forms.Form):
     duration = forms.TypedChoiceField(
         label=gettext_lazy("How long does the power cut last?"),
         choices=[
-            (3 * 60, gettext_lazy("3 hours")),
+            (3 * 60, gettext_lazy("3 hours, as in load shedding")),
             (24 * 60, gettext_lazy("A whole day")),
             (72 * 60, gettext_lazy("3 days, as after a storm")),
         ],
@@ -73,7 +75,9 @@ class QuestionsForm(forms.Form):
     def __init__(self, *args: Any, plan: Plan, **options: Any) -> None:
         super().__init__(*args, **options)
         for site in draft.list_sites(plan)[:MAX_SITES_ASKED]:
-            self.fields[f"generator_{site.code}"] = GeneratorField(site)
+            name = f"generator_{site.code}"
+            if site.kind not in draft.NETWORKS:
+                self.fields[name] = GeneratorField(site, self.initial.get(name, ""))
 
     @property
     def generators(self) -> list[forms.BoundField]:

@@ -1,20 +1,23 @@
-"""The result of a power cut test: its timeline, its gaps and its text. All follow the inventory as it is now."""
+"""The result of a power cut test: its timeline, its gaps and its text. All follow the town's current records."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 from uuid import UUID, uuid5
 
+import numpy as np
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
-from boucle.before.dominos.engine.timeline import NOBODY
-from boucle.before.dominos.enums import Confidence
-from boucle.before.dominos.models import Dependency, PowerCut, Provenance, Service
-from boucle.before.dominos.models.provenance import Figure
+from boucle.before.dominos.engine import run
+from boucle.before.dominos.engine.timeline import NOBODY, Outages
+from boucle.before.dominos.enums import Confidence, Kind
+from boucle.before.dominos.models import PowerCut, Service
 from boucle.before.dominos.power_cut import draft
 from boucle.before.dominos.runs import simulation
 from boucle.before.plans.models import Plan
 from boucle.foundation.core import formatting
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.tasks.models import Task
@@ -26,10 +29,17 @@ MAX_LIST_LENGTH = 2400  # characters; three lists must fit in a section's staff 
 
 @dataclass(frozen=True)
 class Outcome:
-    service: Service
+    site: draft.Site
     is_assumed: bool
     minute: int = 0  # since the cut began
     cause: str = ""
+
+    @property
+    def people(self) -> str:
+        if self.site.people is not None:
+            return formatting.format_people_count(self.site.people)
+        is_equipment = self.site.code == draft.POST or self.site.kind in (Kind.PUMP, *draft.NETWORKS)
+        return "" if is_equipment else _("Number of people unknown")
 
     @property
     def when(self) -> str:
@@ -49,28 +59,33 @@ def list_testable_plans(territory: Territory) -> list[Plan]:
     return list(territory.plans.filter(replaced_by=None))
 
 
+def select_power_cuts(territory: Territory) -> QuerySet[PowerCut]:
+    return PowerCut.objects.filter(plan__territory=territory, plan__replaced_by=None).select_related("plan__territory")
+
+
+def format_title(test: PowerCut) -> str:
+    return _("If the power is off for %(duration)s") % {
+        "duration": formatting.format_duration(test.answers["duration"])
+    }
+
+
 def find_power_cut(plan: Plan) -> PowerCut | None:
-    return PowerCut.objects.select_related("inventory__territory", "section__contribution").filter(plan=plan).first()
+    return PowerCut.objects.select_related("plan__territory", "section__contribution").filter(plan=plan).first()
 
 
 def compute_result(test: PowerCut) -> Result:
-    assert test.schedule is not None
-    test.schedule.inventory = test.inventory
-    run = simulation.run_schedule(test.schedule, is_whole=True)
-    sources = Provenance.objects.filter(dependency__service__inventory=test.inventory, figure=Figure.AUTONOMY)
-    latest = dict(sources.order_by("pk").values_list("dependency", "confidence"))
-    assumed = {need for need in run.town.needs if latest.get(need.pk, Confidence.ASSUMED) == Confidence.ASSUMED}
-    lost = _list_losses(run, assumed)
+    town = draft.build_draft(test.plan, test.answers)
+    lost = _find_losses(town, test.answers["duration"])
     return Result(
-        _("If the power is off for %(duration)s") % {"duration": formatting.format_duration(test.answers["duration"])},
-        [each for each in lost if each.service.code != draft.GRID],
-        _list_holding(run, assumed, lost),
-        dict(_list_gaps(test, run, assumed, {each.service.code for each in lost})),
+        format_title(test),
+        [each for code, each in lost.items() if code != draft.GRID],
+        _list_holding(town, lost),
+        dict([*_list_town_gaps(test, town, lost), *_list_site_gaps(town, lost, test.answers["duration"])]),
     )
 
 
 def build_task_key(test: PowerCut, gap: str) -> UUID:
-    return uuid5(TASK_NAMESPACE, f"{test.inventory.slug}/{gap}")
+    return uuid5(TASK_NAMESPACE, f"{test.written['key']}/{gap}")
 
 
 def list_tasks(test: PowerCut) -> dict[str, Task]:
@@ -93,7 +108,7 @@ def get_section_state(test: PowerCut) -> str:
 @site_language()
 def format_staff_text(test: PowerCut) -> str:
     def name(outcome: Outcome) -> str:
-        return outcome.service.name + (f" ({Confidence.ASSUMED.label})" if outcome.is_assumed else "")
+        return outcome.site.name + (f" ({Confidence.ASSUMED.label})" if outcome.is_assumed else "")
 
     result = compute_result(test)
     lists = {
@@ -105,75 +120,80 @@ def format_staff_text(test: PowerCut) -> str:
     return core_text.clean("\n\n".join([f"{result.title}…", *parts]))
 
 
-def _list_losses(run: simulation.Run, assumed: set[Dependency]) -> list[Outcome]:
-    """List each service's first loss. Its time is assumed if any reserve that leads to it is."""
-    losses = run.losses
-    services = run.town.services
-    needs = {(need.service_id, need.supplier_id): need for need in run.town.needs}
-    start = min((cut.start for cut in run.cuts), default=0)
-    found: dict[int, Outcome] = {}
+def _find_losses(town: draft.Draft, duration: int) -> dict[str, Outcome]:
+    """Return each site's first loss by code, earliest first. Its time is assumed if any reserve that leads to it is."""
+    model = draft.compile_draft(town).model
+    grid = model.services.ids.index(draft.GRID)
+    outage = Outages(np.array([grid], np.int64), np.array([0], np.int32), np.array([duration], np.int32))
+    losses = run.run(model, outage, duration + simulation.TAIL_MINUTES)
+    found = {draft.GRID: Outcome(town.sites[grid], is_assumed=False)}
     for row in sorted(losses.first().tolist(), key=lambda row: (losses.start[row], losses.wave[row])):
-        service = services[losses.service[row]]
-        is_assumed = False
-        cause = ""
-        if losses.because[row] != NOBODY:
-            supplier = services[losses.because[row]]
-            need = needs[service.pk, supplier.pk]
-            is_assumed = need in assumed or (supplier.pk in found and found[supplier.pk].is_assumed)
-            cause = _format_cause(need, supplier)
-        found[service.pk] = Outcome(service, is_assumed, int(losses.start[row]) - start, cause)
-    return sorted(found.values(), key=lambda each: (each.minute, not each.service.is_vital, each.service.pk))
+        if losses.because[row] == NOBODY:
+            continue
+        site = town.sites[losses.service[row]]
+        supplier = town.sites[losses.because[row]]
+        reserve = town.needs[site.code, supplier.code]
+        is_assumed = reserve.is_assumed or found[supplier.code].is_assumed
+        found[site.code] = Outcome(site, is_assumed, int(losses.start[row]), _format_cause(reserve, supplier))
+    return found
 
 
-def _format_cause(need: Dependency, supplier: Service) -> str:
-    if supplier.code == draft.GRID:
-        return _("Batteries or fuel run out.") if need.likely else _("No backup power.")
-    message = _("Lasts %(delay)s without “%(name)s”.") if need.likely else _("Stops with “%(name)s”.")
-    return message % {"delay": formatting.format_duration(need.likely), "name": supplier.name}
+def _format_cause(reserve: draft.Reserve, supplier: draft.Site) -> str:
+    if supplier.code != draft.GRID:
+        message = _("Lasts %(delay)s without “%(name)s”.") if reserve.likely else _("Stops with “%(name)s”.")
+        return message % {"delay": formatting.format_duration(reserve.likely), "name": supplier.name}
+    if reserve.likely:
+        return _("Batteries or fuel run out.")
+    return _("Backup power unknown.") if reserve.is_assumed else _("No backup power.")
 
 
-def _list_holding(run: simulation.Run, assumed: set[Dependency], lost: list[Outcome]) -> list[Outcome]:
-    """List the services that last. That is assumed if it rests on an assumed reserve, theirs or a supplier's."""
-    down = {each.service.pk for each in lost}
-    unsure = {need.service_id for need in assumed if need.supplier_id in down and need.likely}
-    while more := {need.service_id for need in run.town.needs if need.supplier_id in unsure} - unsure:
+def _list_holding(town: draft.Draft, lost: dict[str, Outcome]) -> list[Outcome]:
+    """List the sites that last. That is assumed if it rests on an assumed reserve, theirs or a supplier's."""
+    unsure = {
+        code for (code, supplier), each in town.needs.items() if each.is_assumed and each.likely and supplier in lost
+    }
+    while more := {code for code, supplier in town.needs if supplier in unsure} - unsure:
         unsure |= more
-    return [Outcome(service, service.pk in unsure) for service in run.town.services if service.pk not in down]
+    return [Outcome(site, site.code in unsure) for site in town.sites if site.code not in lost]
 
 
-def _list_gaps(
-    test: PowerCut, run: simulation.Run, assumed: set[Dependency], lost: set[str]
-) -> Iterator[tuple[str, str]]:
-    services = {service.pk: service for service in run.town.services}
-    is_belgian = test.inventory.territory.country == "BE"
-    if draft.DEVICES in lost:
-        belgian = _("With the CPAS and home nurses, plan help for people on a medical device")
-        yield (
-            "devices",
-            belgian if is_belgian else _("With the CCAS and the ARS, plan help for people on a medical device"),
-        )
-    if draft.MOBILE in lost and test.answers["radio"] != "yes":
+def _list_town_gaps(test: PowerCut, town: draft.Draft, lost: dict[str, Outcome]) -> Iterator[tuple[str, str]]:
+    if draft.DEVICES in lost and test.plan.territory.country == "BE":
+        yield "devices", _("With the CPAS and home nurses, plan help for people on a medical device")
+    elif draft.DEVICES in lost:
+        yield "devices", _("With the CCAS and the ARS, plan help for people on a medical device")
+    if draft.MOBILE in lost and test.answers["radio"] == "yes":
+        yield "mobile", _("Tell residents where to go for help when phones are down")
+    elif draft.MOBILE in lost:
         yield "radio", _("Provide a way to reach the emergency services without a phone network")
     if draft.WATER in lost:
         yield "water", _("Plan the distribution of drinking water")
-    if any(services[need.service_id].code in (draft.WATER, draft.PUMP) for need in assumed):
+    if any(each.is_assumed and code in (draft.WATER, draft.PUMP) for (code, _supplier), each in town.needs.items()):
         yield "ask/water", _("Ask the water supplier how long the network lasts without power")
-    # Read from the reserves, not from the timeline: a site that first runs out of water may lack fuel as well.
-    for need in sorted(run.town.needs, key=lambda need: need.service_id):
-        site = services[need.service_id]
-        if services[need.supplier_id].code != draft.GRID or site.code in (draft.MOBILE, draft.DEVICES, draft.PUMP):
+    if any(not each.site.is_vital for code, each in lost.items() if code != draft.GRID):
+        yield "others", _("Agree with the other sensitive sites on what they do in a power cut")
+
+
+def _list_site_gaps(town: draft.Draft, lost: dict[str, Outcome], duration: int) -> Iterator[tuple[str, str]]:
+    """Read the gaps from the reserves, not from the first loss: a site may lack both water and fuel."""
+    for site in town.sites:
+        if not site.is_vital or site.code in (draft.MOBILE, draft.DEVICES, draft.WATER):
             continue
-        is_short = site.code in lost and need.likely < test.answers["duration"]
-        name = {"name": site.name}
-        if not site.is_vital:
-            if is_short:
-                yield "others", _("Agree with the other sensitive sites on what they do in a power cut")
-        elif need in assumed:
+        name = {"name": fit(Service, "name", site.name)}
+        if site.kind in draft.NETWORKS:
+            if site.code in lost:
+                yield f"restart/{site.code}", _("%(name)s: ask the operator how it is restored") % name
+            continue
+        power = town.needs[site.code, draft.GRID]
+        is_short = power.likely < duration
+        if power.is_assumed:
             yield f"ask/{site.code}", _("%(name)s: check the backup power") % name
-        elif is_short and need.likely:
+        elif is_short and power.likely:
             yield f"fuel/{site.code}", _("%(name)s: arrange refuelling") % name
         elif is_short:
             yield f"backup/{site.code}", _("%(name)s: arrange a generator or a fallback") % name
+        if site.code in lost and draft.WATER in lost and (site.code, draft.WATER) in town.needs:
+            yield f"water/{site.code}", _("%(name)s: arrange a water supply") % name
 
 
 def _format_list(lines: list[str]) -> str:

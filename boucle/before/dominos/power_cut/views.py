@@ -1,35 +1,33 @@
 """The questions and the result of a plan's power cut test."""
 
-from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.before.dominos import rules
+from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.power_cut import actions, forms, queries
+from boucle.before.plans import queries as plans_queries
+from boucle.before.plans import rules as plans_rules
 from boucle.before.plans import views as plans_views
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
 
 
 @member_view("GET", "POST")
 def answer_questions(request: MemberRequest, slug: str) -> HttpResponse:
-    """Ask the six questions that test a power cut on a plan's sites."""
+    """Ask the six questions that test a power cut on the town's sites."""
     plan, user = plans_views.get_managed_plan(request, slug)
     test = queries.find_power_cut(plan)
-
-    def show_result(overruled: list[str]) -> str:
-        if overruled:
-            message = _("Corrections made in the inventory are kept instead of your answers for: %(names)s.")
-            messages.warning(request, message % {"names": ", ".join(overruled)})
-        return reverse("dominos:power_cut", args=[slug])
-
     return form_actions.form_page(
         request,
         forms.QuestionsForm,
         form_options={"plan": plan, "initial": test.answers if test else {}},
         save=lambda data: actions.save_answers(plan=plan, user=user, answers=data),
-        next_url=show_result,
+        next_url=reverse("dominos:power_cut", args=[slug]),
         template="dominos/power_cut/questions.html",
         title=_("Test a power cut"),
         lede=_("Six questions. Where you do not know, we assume a figure and mark it."),
@@ -40,12 +38,16 @@ def answer_questions(request: MemberRequest, slug: str) -> HttpResponse:
 
 @member_view("GET", "POST")
 def power_cut_result(request: MemberRequest, slug: str) -> HttpResponse:
-    """Show what a power cut stops among a plan's sites, and turn the gaps into tasks and a section."""
-    plan, user = plans_views.get_managed_plan(request, slug)
+    """Show what a power cut stops among the town's sites, and turn the gaps into tasks and a section."""
+    plan = or_404(plans_queries.find_plan(slug))
+    user = request.user
+    plans_rules.check_staff(plan, user)
+    layout.set_page_territory(request, plan.territory)
     test = queries.find_power_cut(plan)
-    if test is None or test.schedule is None or not test.schedule.cuts.exists():
+    if test is None:
         return redirect("dominos:power_cut_questions", slug)
     if request.method == "POST":
+        plans_rules.check_manage(plan, user)
         replaces = forms.AddToPlanForm.parse(request).get("replaces")
         form_actions.run_with_message(
             request, _("Your changes are saved."), lambda: actions.add_to_plan(test=test, user=user, replaces=replaces)
@@ -53,9 +55,12 @@ def power_cut_result(request: MemberRequest, slug: str) -> HttpResponse:
         return redirect("dominos:power_cut", slug)
     result = queries.compute_result(test)
     tasks = queries.list_tasks(test)
+    inventories = inventory_queries.list_inventories(plan.territory, drafts=True)
     context = {
         "plan": plan,
         "test": test,
+        "can_manage": plans_rules.can_manage(plan, user),
+        "inventories": [each for each in inventories if rules.can_read(each, user)],
         "result": result,
         "gaps": [(title, tasks.get(gap)) for gap, title in result.gaps.items()],
         "lacks_tasks": bool(result.gaps.keys() - tasks.keys()),

@@ -64,7 +64,10 @@ def list_figures(row: Service | Dependency, sources: Iterable[Provenance]) -> li
             last[provenance.figure] = provenance
     values = serialize_figures(row)
     names = SERVICE_FIGURES if isinstance(row, Service) else DEPENDENCY_FIGURES
-    return [SourcedFigure(name, str(name.label), format_figure(name, values[name]), last.get(name)) for name in names]
+    words = {name: format_figure(name, values[name]) for name in names}
+    if isinstance(row, Service) and row.is_size_unknown:
+        words[Figure.PEOPLE] = row.people_label
+    return [SourcedFigure(name, str(name.label), words[name], last.get(name)) for name in names]
 
 
 def parse_figure(figure: str, value: str) -> dict[str, int | float]:

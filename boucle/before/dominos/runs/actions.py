@@ -38,11 +38,19 @@ def start_computations() -> int:
 
 
 def queue_missing_computations() -> None:
-    schedules = Schedule.objects.filter(inventory__opened_at__isnull=False, cuts__isnull=False).distinct()
-    for schedule in _list_missing(schedules):
+    schedules = Schedule.objects.filter(inventory__power_cut=None, cuts__isnull=False).distinct()
+    _queue_missing(schedules.filter(inventory__opened_at__isnull=False), is_whole=False)
+    _queue_missing(schedules, is_whole=True)
+
+
+def _queue_missing(schedules: QuerySet[Schedule], *, is_whole: bool) -> None:
+    existing = Computed.objects.filter(
+        schedule=OuterRef("pk"), is_whole=is_whole, revision=OuterRef("inventory__revision")
+    )
+    for schedule in schedules.filter(~Exists(existing)).select_related("inventory").order_by("pk")[:MAX_QUEUED_PER_RUN]:
         Computed.objects.get_or_create(
             schedule=schedule,
-            is_whole=False,
+            is_whole=is_whole,
             revision=schedule.inventory.revision,
             seed=DEFAULT_SEED,
             draws=DEFAULT_DRAWS,
@@ -52,14 +60,6 @@ def queue_missing_computations() -> None:
         Computed.objects.filter(schedule=schedule, stage=Stage.WAITING).exclude(
             revision=schedule.inventory.revision
         ).delete()
-
-
-def _list_missing(schedules: QuerySet[Schedule]) -> list[Schedule]:
-    existing = Computed.objects.filter(
-        schedule=OuterRef("pk"), is_whole=False, revision=OuterRef("inventory__revision")
-    )
-    found = schedules.filter(~Exists(existing))
-    return list(found.select_related("inventory").order_by("pk")[:MAX_QUEUED_PER_RUN])
 
 
 def _list_pending() -> QuerySet[Computed]:

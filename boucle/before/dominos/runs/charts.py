@@ -68,12 +68,12 @@ def build_measures_chart(run: Run, stored: Results) -> Figure | None:
         key="measures",
         headline=_format_measures_headline(effects),
         reading=_format_measures_caption(run, stored),
-        title=_("Measures by person-hours saved"),
+        title=_("Measures by hours without service avoided"),
         description=", ".join(
             f"{effect.measure.name} {formatting.format_integer(effect.amount)}" for effect in effects[:MAX_BARS]
         ),
         picture=LevelChart(levels, top=1.02 * top),
-        table=_build_measures_table(effects, stored),
+        table=_build_measures_table(effects),
     )
 
 
@@ -89,13 +89,15 @@ def _format_measures_headline(effects: Sequence[MeasureEffect]) -> str:
 
 
 def _format_measures_caption(run: Run, stored: Results) -> str:
-    message = _("Person-hours saved, out of %(count)s.") % {"count": formatting.format_integer(run.tally.total)}
+    message = _("Hours without service avoided, out of %(count)s.") % {
+        "count": formatting.format_integer(run.tally.total)
+    }
     if stored.row is None:
         return message
-    return f"{message} {_('Line: nine draws in ten.')}"
+    return f"{message} {_('Line: the likely range.')}"
 
 
-def _build_measures_table(effects: Sequence[MeasureEffect], stored: Results) -> Table:
+def _build_measures_table(effects: Sequence[MeasureEffect]) -> Table:
     lines = [
         (
             effect.measure.name,
@@ -109,10 +111,7 @@ def _build_measures_table(effects: Sequence[MeasureEffect], stored: Results) -> 
         for effect in effects
     ]
     caption = _("Their effects do not all add up.")
-    if stored.row is not None:
-        drawn = _("%(draws)s draws, seed %(seed)s.")
-        caption = f"{drawn % {'draws': formatting.format_integer(stored.row.draws), 'seed': stored.row.seed}} {caption}"
-    head = (_("Measure"), _("Saves (p·h)"), _("Between"), _("Cost"), _("When"))
+    head = (_("Measure"), _("Saves (h)"), _("Between"), _("Cost"), _("When"))
     return Table(caption, head, lines, texts=(4,))
 
 
@@ -131,10 +130,10 @@ def format_vital_caution(run: Run, stored: Results) -> str:
     services = {service.code: service for service in run.town.services}
     last = min(effects, key=lambda effect: effect.amount, default=None)
     if last is None or last.vital[0] not in services:
-        return _("Person-hours count people, not lives: vital functions come first, whatever their rank.")
+        return _("These hours count people, not lives: vital functions come first, whatever their rank.")
     message = _(
-        "“%(measure)s” saves only %(count)s person-hours, but keeps “%(name)s” running. Vital functions come first, "
-        "whatever the rank."
+        "“%(measure)s” saves only %(count)s hours without service, but keeps “%(name)s” running. "
+        "Vital functions come first, whatever the rank."
     )
     return message % {
         "measure": last.measure.name,
@@ -145,7 +144,7 @@ def format_vital_caution(run: Run, stored: Results) -> str:
 
 def build_breakdown_chart(key: str, rows: Sequence[tuple[str, float]]) -> Figure | None:
     """Chart the indirect losses by commune if `key` is "places", or by vulnerability if it is "people"."""
-    if not rows:
+    if len(rows) <= 1:
         return None
     total = sum(amount for _name, amount in rows)
     is_place = key == "places"
@@ -155,13 +154,13 @@ def build_breakdown_chart(key: str, rows: Sequence[tuple[str, float]]) -> Figure
     return Figure(
         key=key,
         headline=message % {"name": rows[0][0]},
-        reading=_("Knock-on person-hours lost, out of %(count)s.") % {"count": formatting.format_integer(total)},
-        title=_("Person-hours lost, by commune") if is_place else _("Person-hours lost, by vulnerability"),
+        reading=_("Knock-on hours without service, out of %(count)s.") % {"count": formatting.format_integer(total)},
+        title=_("Hours without service, by commune") if is_place else _("Hours without service, by vulnerability"),
         description=", ".join(f"{name} {formatting.format_integer(amount)}" for name, amount in rows[:MAX_BARS]),
         picture=LevelChart(levels, top=rows[0][1], has_track=True),
         table=Table(
             _("One person without one service for one hour."),
-            (column, _("Person-hours")),
+            (column, _("Hours without service")),
             [(name, formatting.format_integer(amount)) for name, amount in rows],
         ),
     )
@@ -184,13 +183,13 @@ def build_ranking_chart(run: Run, rows: Sequence[dict[str, Any]], *, is_pair: bo
     lines: list[tuple[str, ...]]
     if is_pair:
         headline = _("Together worse than apart: %(name)s")
-        reading = _("Person-hours that two losses at once cost beyond the sum of each alone, for %(hours)s h.")
-        head = [_("Two services"), _("Beyond the sum (p·h)"), _("Both together (p·h)")]
+        reading = _("Hours without service that two losses at once cost beyond the sum of each alone, for %(hours)s h.")
+        head = [_("Two services"), _("Beyond the sum (h)"), _("Both together (h)")]
         lines = [(name, formatting.format_integer(more), formatting.format_integer(cost)) for name, cost, more in cases]
     else:
         headline = _("Costs most when it is lost alone: %(name)s")
-        reading = _("Person-hours lost when it alone is out for %(hours)s h.")
-        head = [_("Service"), _("Person-hours")]
+        reading = _("Hours without service when it alone is out for %(hours)s h.")
+        head = [_("Service"), _("Hours without service")]
         lines = [(name, formatting.format_integer(cost)) for name, cost, _more in cases]
     return Figure(
         key="pairs" if is_pair else "single",
@@ -226,15 +225,15 @@ def build_tornado_chart(run: Run, rows: Sequence[dict[str, Any]]) -> Figure | No
         key="tornado",
         headline=_("Autonomy to check first: %(name)s") % {"name": _format_family(rows[0])},
         reading=_(
-            "Person-hours lost, with the autonomies of one family at their longest, then at their shortest; %(count)s"
-            " whose autonomy is not sure. Line: all at their likely value, %(total)s."
+            "Hours without service, with the autonomies of one family at their longest, then at their shortest;"
+            " %(count)s whose autonomy is not sure. Line: all at their likely value, %(total)s."
         )
         % {"count": count, "total": formatting.format_integer(run.tally.total)},
         title=_("What each autonomy changes"),
         description=", ".join(f"{_format_family(row)} {_format_range(row)}" for row in rows[:MAX_BARS]),
         picture=LevelChart(levels, top=high + padding, bottom=low - padding, mark=run.tally.total, has_track=True),
         table=Table(
-            _("Person-hours."),
+            _("Hours without service."),
             (_("Family"), _("At their longest"), _("At their shortest")),
             [
                 (_format_family(row), formatting.format_integer(row["most"]), formatting.format_integer(row["least"]))

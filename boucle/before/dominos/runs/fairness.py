@@ -38,9 +38,9 @@ def build_fairness_report(inventory: Inventory, schedule: Schedule, *, is_whole:
     counted = np.array([bool(service.tranche) for service in town.services], bool) | (hours > 0)
     people = town.model.services.people
     fairness = equity.compute_equity(hours[counted], people[counted])
-    if fairness.gini is None:
-        return None
     places = _compute_hours_by_commune(town, hours, counted)
+    if fairness.gini is None or len(places) <= 1:
+        return None
     schedules_label = ngettext("%(count)s schedule", "%(count)s schedules", len(season)) % {
         "count": formatting.format_integer(len(season))
     }
@@ -105,13 +105,10 @@ def _format_hours_cut(hours: float) -> str:
 
 def _list_fairness_figures(fairness: equity.Equity) -> list[tuple[str, str, str]]:
     assert fairness.never is not None and fairness.worst_to_mean is not None
-    assert fairness.gini is not None and fairness.jain is not None
     return [
         (_("outage hours per resident, on average"), formatting.format_decimal(fairness.mean), "h"),
         (_("of the inhabitants never cut"), formatting.format_integer(100 * fairness.never), "%"),
         (_("the worst off, relative to the mean"), f"× {formatting.format_number(fairness.worst_to_mean)}", ""),
-        (_("Gini: 0 if all alike"), formatting.format_decimal(fairness.gini), ""),
-        (_("Jain: 1 if all alike"), formatting.format_decimal(fairness.jain), ""),
     ]
 
 

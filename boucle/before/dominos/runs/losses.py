@@ -53,11 +53,12 @@ def list_affected(run: Run) -> list[AffectedService]:
     return sorted(affected_services, key=_affected_sort_key)
 
 
-def _affected_sort_key(affected: AffectedService) -> tuple[bool, bool, bool, float, int]:
+def _affected_sort_key(affected: AffectedService) -> tuple[bool, bool, bool, bool, float, int]:
     return (
         affected.wave != 0,
         not affected.lost,
         not affected.service.is_vital,
+        not affected.service.is_size_unknown,
         -affected.person_hours,
         affected.row,
     )
@@ -138,21 +139,8 @@ def _format_timeline_headline(run: Run, affected_services: list[AffectedService]
 
 def _format_timeline_caption(run: Run, affected_services: list[AffectedService], shown: list[AffectedService]) -> str:
     start, end = simulation.compute_chart_window(run)
-    values = {
-        "shown": formatting.format_integer(len(shown)),
-        "moved": formatting.format_integer(len(affected_services)),
-        "total": formatting.format_integer(len(run.town.services)),
-        "start": wording.format_clock(start),
-        "end": wording.format_clock(end),
-    }
-    if len(shown) < len(affected_services):
-        message = _(
-            "%(shown)s of the %(moved)s services affected, out of %(total)s, from %(start)s to %(end)s; the others "
-            "are in the table."
-        )
-    else:
-        message = _("%(shown)s of %(total)s services affected, from %(start)s to %(end)s.")
-    return message % values
+    period = _("From %(start)s to %(end)s.") % {"start": wording.format_clock(start), "end": wording.format_clock(end)}
+    return period if len(shown) == len(affected_services) else f"{period} {_('The other services are in the table.')}"
 
 
 def _describe_timeline(affected_services: list[AffectedService]) -> str:
@@ -169,9 +157,8 @@ def _build_timeline_table(affected_services: list[AffectedService]) -> Table:
     rows = [
         (
             affected.service.name,
-            formatting.format_integer(affected.service.people),
+            affected.service.people_label,
             _format_periods(affected),
-            _format_hours_lost(affected),
         )
         for affected in affected_services[:MAX_TABLE_ROWS]
     ]
@@ -180,7 +167,7 @@ def _build_timeline_table(affected_services: list[AffectedService]) -> Table:
         more = len(affected_services) - MAX_TABLE_ROWS
         message = ngettext("%(count)s other is in the file.", "%(count)s others are in the file.", more)
         caption = f"{caption} {message % {'count': formatting.format_integer(more)}}"
-    head = (_("Service"), _("People"), _("States"), _("Person-hours"))
+    head = (_("Service"), _("People"), _("States"))
     return Table(caption, head, rows, texts=(2,))
 
 
@@ -189,11 +176,6 @@ def _format_periods(affected: AffectedService) -> str:
         [(*span, _("reserve")) for span in affected.reserve] + [(*span, _("stopped")) for span in affected.lost]
     )
     return " ; ".join(f"{word} {wording.format_clock(low)}–{wording.format_clock(high)}" for low, high, word in spans)
-
-
-def _format_hours_lost(affected: AffectedService) -> str:
-    message = formatting.format_integer(affected.person_hours)
-    return _("%(count)s (direct)") % {"count": message} if affected.wave == 0 and affected.person_hours else message
 
 
 def format_run_title(schedule: Schedule) -> str:
@@ -251,7 +233,8 @@ def _format_first_break(run: Run) -> str:
     breaks = tally.breaks(run.town.model, run.losses)
     if not breaks:
         return _("No vital function fails.")
-    first = next((item for item in breaks if run.town.services[item.service].people), breaks[0])
+    serving = {row for row, service in enumerate(run.town.services) if service.people or service.is_size_unknown}
+    first = next((item for item in breaks if item.service in serving), breaks[0])
     message = _("The first vital function fails at %(time)s: %(name)s.")
     return message % {"time": wording.format_clock(first.minute), "name": run.town.services[first.service].name}
 
@@ -260,25 +243,23 @@ def format_cost(run: Run, band: tuple[float, float] | None) -> str:
     """Return a sentence giving the indirect and direct person-hours lost, with the 90% interval if there is one."""
     values = {"count": formatting.format_integer(run.indirect), "direct": formatting.format_integer(run.direct)}
     if band is None:
-        message = _("%(count)s knock-on person-hours lost. This excludes the %(direct)s from the cut itself.")
+        message = _("%(count)s knock-on hours without service. This excludes the %(direct)s from the cut itself.")
         return message % values
     message = _(
-        "%(count)s knock-on person-hours lost, nine times in ten between %(low)s and %(high)s. This excludes the "
+        "%(count)s knock-on hours without service, nine times in ten between %(low)s and %(high)s. This excludes the "
         "%(direct)s from the cut itself."
     )
     return message % {**values, "low": formatting.format_integer(band[0]), "high": formatting.format_integer(band[1])}
 
 
 def list_vital_failures(run: Run) -> list[tuple[str, str, str, str]]:
-    """Return (kind, time, first service, people) for each vital function that fails."""
+    """Return (kind, time, name, people) for each vital service that fails, earliest first."""
+    rows = sorted(run.losses.first().tolist(), key=lambda row: (run.losses.start[row], run.losses.wave[row]))
+    lost = [(run.town.services[run.losses.service[row]], int(run.losses.start[row])) for row in rows]
     return [
-        (
-            str(run.town.services[item.service].get_kind_display()),
-            wording.format_clock(item.minute),
-            run.town.services[item.service].name,
-            formatting.format_integer(run.town.services[item.service].people),
-        )
-        for item in tally.breaks(run.town.model, run.losses)
+        (str(service.get_kind_display()), wording.format_clock(minute), service.name, service.people_label)
+        for service, minute in lost
+        if service.is_vital
     ]
 
 

@@ -199,10 +199,6 @@ class Results:
     def result(self) -> dict[str, Any] | None:
         return self.row.result if self.row else None
 
-    @property
-    def share(self) -> int:
-        return 100 * self.waiting.steps_done // len(STEPS) if self.waiting else 0
-
 
 def find_results(schedule: Schedule, *, is_whole: bool) -> Results:
     """Return the finished and the pending computation of the inventory's current revision, in one query."""

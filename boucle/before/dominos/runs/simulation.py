@@ -1,6 +1,5 @@
 """Simulate a schedule, and derive the periods in which each service is down or on reserve."""
 
-import time
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
@@ -29,7 +28,6 @@ class Run:
     horizon: int
     losses: Losses
     tally: Tally
-    milliseconds: float
 
     @property
     def is_empty(self) -> bool:
@@ -48,14 +46,13 @@ class Run:
 
 
 def run_schedule(schedule: Schedule, *, is_whole: bool) -> Run:
-    began = time.perf_counter()
     town = inventory_queries.get_town(schedule.inventory, is_whole=is_whole)
     cuts = list(schedule.cuts.all())
     outages = list_outages(town, cuts)
     horizon = max((cut.end for cut in cuts), default=0) + TAIL_MINUTES
     losses = run.run(town.model, outages, horizon)
     counted = tally.tally(town.model, losses)
-    return Run(town, schedule, cuts, outages, horizon, losses, counted, 1000 * (time.perf_counter() - began))
+    return Run(town, schedule, cuts, outages, horizon, losses, counted)
 
 
 def list_outages(town: Town, cuts: Sequence[Cut]) -> Outages:

@@ -46,16 +46,15 @@ def build_snapshot(run: Run, minute: int) -> Snapshot:
     reserve_flags = simulation.flag_on_reserve(run, minute)
     lost, on_reserve = (_sort_by_people(run, np.flatnonzero(flags).tolist()) for flags in (down, reserve_flags))
     count_up = len(run.town.services) - len(lost) - len(on_reserve)
-    groups = [
-        StateGroup("danger", _format_stopped(len(lost)), _format_names(run, lost)),
-        StateGroup("warning", _format_on_reserve(len(on_reserve)), _format_reserve_names(run, on_reserve, minute)),
-        StateGroup(
-            "success",
-            ngettext("%(count)s running", "%(count)s running", count_up)
-            % {"count": formatting.format_integer(count_up)},
-            "",
-        ),
-    ]
+    running = ngettext("%(count)s running", "%(count)s running", count_up)
+    groups = []
+    if lost:
+        groups.append(StateGroup("danger", _format_stopped(len(lost)), _format_names(run, lost)))
+    if on_reserve:
+        names = _format_reserve_names(run, on_reserve, minute)
+        groups.append(StateGroup("warning", _format_on_reserve(len(on_reserve)), names))
+    if count_up:
+        groups.append(StateGroup("success", running % {"count": formatting.format_integer(count_up)}, ""))
     return Snapshot(minute, wording.format_clock(minute), lost, on_reserve, groups, *_find_next_break(run, minute))
 
 

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
+from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponseBase
 from django.views.decorators.http import require_safe
 
@@ -14,6 +15,7 @@ from boucle.before.dominos.runs.simulation import Run
 from boucle.foundation.core.params import parse_int
 
 TEMPLATE = "dominos/run.html"
+PAGE_SIZE = 50
 
 
 @dataclass(frozen=True)
@@ -34,6 +36,7 @@ class Slider:
 
 
 @require_safe
+@access.redirect_staff
 def run_detail(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -> HttpResponseBase:
     """Show a schedule's simulated losses, their causes and the measures that would help."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
@@ -41,6 +44,7 @@ def run_detail(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -
     run = simulation.run_schedule(outage_schedule, is_whole=is_whole)
     slider = build_slider(run, request.GET.get("t", ""))
     context = _build_run_context(inventory, outage_schedule, run, slider, request.GET.get("why", ""))
+    context["vital"] = Paginator(losses.list_vital_failures(run), PAGE_SIZE).get_page(request.GET.get("page"))
     context["shows_people"] = request.GET.get("show") == "people"
     return access.render_reader_page(request, inventory, TEMPLATE, context, is_whole=is_whole)
 
@@ -63,7 +67,6 @@ def _build_run_context(inventory: Inventory, schedule: Schedule, run: Run, slide
         "title": losses.format_run_title(schedule),
         "lede": losses.summarise_run(run, affected_services),
         "run": run,
-        "milliseconds": max(1, round(run.milliseconds)),
         "slider": slider,
         "snapshot": state,
         "timeline": losses.build_timeline_chart(run, affected_services, slider.minute),
@@ -71,7 +74,6 @@ def _build_run_context(inventory: Inventory, schedule: Schedule, run: Run, slide
         "cost": losses.format_cost(run, band),
         "why": causes.explain_loss(run, affected_services, code),
         "indirectly_lost": losses.list_indirectly_lost(affected_services),
-        "vital": losses.list_vital_failures(run),
         "shares": [
             figure
             for figure in (
@@ -90,6 +92,7 @@ def _build_run_context(inventory: Inventory, schedule: Schedule, run: Run, slide
 
 
 @require_safe
+@access.redirect_staff
 def run_ranking(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -> HttpResponseBase:
     """Show the costliest single and paired losses, and the tornado chart."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)

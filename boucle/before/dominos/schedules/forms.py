@@ -24,16 +24,10 @@ class ScheduleForm(forms.Form):
 
 
 class RotationForm(forms.Form):
-    country = forms.ChoiceField(
-        label=gettext_lazy("Rotation model"),
-        choices=(
-            ("BE", gettext_lazy("Belgium: one tranche each evening, 17:00 to 20:00, from 8 to 2")),
-            ("FR", gettext_lazy("France: two hours each, from 8:00 to 12:00 and from 18:00 to 20:00")),
-        ),
-    )
-    first = DateField(label=gettext_lazy("First day"))
-    days = forms.IntegerField(label=gettext_lazy("Days"), min_value=1, max_value=60, initial=7)
-    season = forms.CharField(label=gettext_lazy("Season"), max_length=60)
+    country = forms.ChoiceField(choices=(("BE", "BE"), ("FR", "FR")))
+    first = DateField()
+    days = forms.IntegerField()
+    season = forms.CharField(max_length=60)
 
 
 class CutForm(forms.Form):
@@ -57,5 +51,5 @@ class CutForm(forms.Form):
 
 
 class ComputeForm(forms.Form):
-    draws = forms.IntegerField(label=gettext_lazy("Draws"), min_value=100, max_value=10_000, initial=1000)
-    seed = forms.IntegerField(label=gettext_lazy("Seed"), min_value=0, max_value=2**31 - 1, initial=20261118)
+    draws = forms.IntegerField(min_value=100, max_value=10_000)
+    seed = forms.IntegerField(min_value=0, max_value=2**31 - 1)

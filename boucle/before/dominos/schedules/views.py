@@ -3,7 +3,8 @@
 from typing import Any
 
 from django.contrib import messages
-from django.http import HttpResponse, HttpResponseBase
+from django.core.exceptions import BadRequest
+from django.http import HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -11,7 +12,6 @@ from boucle.before.dominos import wording
 from boucle.before.dominos.inventory import access, queries
 from boucle.before.dominos.models import Inventory, Schedule
 from boucle.before.dominos.runs import actions as runs_actions
-from boucle.before.dominos.runs import results
 from boucle.before.dominos.schedules.actions import add_cut, add_rotation, create_schedule, remove_schedule
 from boucle.before.dominos.schedules.forms import ComputeForm, CutForm, RotationForm, ScheduleForm
 from boucle.foundation.accounts.models import User
@@ -21,37 +21,24 @@ from boucle.foundation.lifecycle.views import form_actions
 
 @member_view("GET", "POST")
 def schedule_list(request: MemberRequest, slug: str) -> HttpResponseBase:
-    """List an inventory's schedules, and create one by hand or several from a rotation."""
+    """List an inventory's schedules, and create one."""
     inventory, user = access.get_managed_inventory(request, slug)
-    is_rotation = "rotation" in request.POST
-    form_data = form_actions.get_post_data(request)
-    schedule_form = ScheduleForm(None if is_rotation else form_data)
-    rotation_form = RotationForm(form_data if is_rotation else None, initial={"country": inventory.territory.country})
-
-    def render_form() -> HttpResponse:
-        context = {
-            "rows": list(queries.list_schedules(inventory)),
-            "schedule_form": schedule_form,
-            "rotation_form": rotation_form,
-        }
-        status = form_actions.STATUS_INVALID if form_data is not None else 200
-        return access.render_manage_page(request, inventory, "schedules", context, status=status)
-
-    if is_rotation:
-        return form_actions.form_page(
-            request,
-            rotation_form,
-            save=lambda data: add_rotation(inventory=inventory, user=user, **data),
-            success=_("Schedules saved."),
-            next_url=reverse("dominos:schedules", args=[inventory.slug]),
-            render_form=render_form,
+    if "rotation" in request.POST:  # a released form that the page no longer shows
+        form = RotationForm(request.POST)
+        if not form.is_valid():
+            raise BadRequest
+        form_actions.run_with_message(
+            request, _("Schedules saved."), lambda: add_rotation(inventory=inventory, user=user, **form.cleaned_data)
         )
+        return access.redirect_to("schedules", inventory)
     return form_actions.form_page(
         request,
-        schedule_form,
+        ScheduleForm,
         save=lambda data: create_schedule(inventory=inventory, user=user, **data),
         next_url=lambda schedule: access.redirect_to("schedule", inventory, schedule.slug),
-        render_form=render_form,
+        template="schedules",
+        renderer=access.build_manage_renderer(inventory),
+        get_context=lambda: {"rows": list(queries.list_schedules(inventory))},
     )
 
 
@@ -77,8 +64,6 @@ def _build_schedule_context(schedule: Schedule) -> dict[str, Any]:
     return {
         "schedule": schedule,
         "cuts": [(cut, wording.format_clock(cut.start), wording.format_clock(cut.end)) for cut in schedule.cuts.all()],
-        "compute": ComputeForm(),
-        "computed": results.find_results(schedule, is_whole=False),
     }
 
 

@@ -11,10 +11,11 @@ from boucle.before.dominos.runs import views as runs_views
 def _build_reader_routes(prefix: str, suffix: str, *, is_whole: bool) -> list[URLPattern]:
     """Build the routes that show an inventory, for the public or for staff.
 
-    Public URLs never show a private service, even to staff.
+    Public URLs never show a private service: their pages redirect staff.
     """
     view_kwargs = {"is_whole": is_whole}
     return [
+        path(prefix, public.inventory_detail, view_kwargs, name=f"inventory{suffix}"),
         path(f"{prefix}services/", public.service_list, view_kwargs, name=f"services{suffix}"),
         path(f"{prefix}services/<path:code>/", public.service_detail, view_kwargs, name=f"service{suffix}"),
         path(f"{prefix}files/services.csv", downloads.download_services, view_kwargs, name=f"services_csv{suffix}"),
@@ -47,7 +48,6 @@ patterns = [
     path("contest/<str:reference>/", challenges_views.challenge_detail, name="challenge"),
     path("follow-contest/<str:secret>/", challenges_views.follow_challenge, name="follow_challenge"),
     path("dominos/<slug:slug>/contest/<path:code>/", challenges_views.create_challenge, name="contest"),
-    path("dominos/<slug:slug>/", public.inventory_detail, name="inventory"),
     path("dominos/<slug:slug>/outline.json", downloads.download_outline, name="outline"),
     *_build_reader_routes("dominos/<slug:slug>/whole/", "_whole", is_whole=True),
     *_build_reader_routes("dominos/<slug:slug>/", "", is_whole=False),

@@ -11,6 +11,9 @@ from boucle.before.dominos import rules as dominos_rules
 from boucle.before.dominos.engine import run, timeline
 from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Inventory, Service
+from boucle.before.dominos.power_cut import draft
+from boucle.before.dominos.power_cut import queries as power_cut_queries
+from boucle.before.plans import rules as plans_rules
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Zone
@@ -55,8 +58,7 @@ def compute_cascade(zone: Zone, user: User) -> Cascade:
     origin = min(each.created_at for each in (zone, *others))
     horizon = _count_minutes(origin, zone.created_at) + HORIZON_HOURS * 60
     cascade = Cascade()
-    for inventory in list_inventories(zone.room.situation.territory, user):
-        town = inventory_queries.get_town(inventory, is_whole=dominos_rules.is_staff(inventory, user))
+    for town in _list_towns(zone.room.situation.territory, user):
         cascade.has_data |= bool(town.services)
         cascade.is_partial |= not town.is_whole
         cascade.unlocated += sum(service.lat is None or zone.geometry is None for service in town.services)
@@ -75,6 +77,18 @@ def compute_cascade(zone: Zone, user: User) -> Cascade:
         ]
     cascade.failures.sort(key=lambda each: (each.cause is not None, each.at, not each.service.is_vital))
     return cascade
+
+
+def _list_towns(territory: Territory, user: User) -> list[inventory_queries.Town]:
+    """Return the inventories and, unless the town has its own, the sites of its power cut test."""
+    inventories = list_inventories(territory, user)
+    towns = [inventory_queries.get_town(each, is_whole=dominos_rules.is_staff(each, user)) for each in inventories]
+    if any(town.services and each.territory_id == territory.pk for each, town in zip(inventories, towns, strict=True)):
+        return towns
+    test = power_cut_queries.select_power_cuts(territory).last()
+    if test and plans_rules.is_staff(test.plan, user):
+        towns.append(draft.compile_draft(draft.build_draft(test.plan, test.answers)))
+    return towns
 
 
 def _count_minutes(origin: datetime, at: datetime) -> int:

@@ -18,7 +18,6 @@ from boucle.before.dominos.inventory.forms import InventoryForm
 from boucle.before.dominos.inventory.library import list_rules, list_unsupplied, preview_rules
 from boucle.before.dominos.inventory.views.public import list_black_start_deadlocks
 from boucle.before.dominos.models import Dependency, Inventory, Service
-from boucle.before.dominos.power_cut import queries as power_cut_queries
 from boucle.before.dominos.queries import figures
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
@@ -77,7 +76,6 @@ def _build_dashboard_context(inventory: Inventory) -> dict[str, Any]:
     supplied = {dependency.service_id for dependency in town.needs}
     return {
         "town": town,
-        "plans": [] if town.services else power_cut_queries.list_testable_plans(inventory.territory),
         "kinds": queries.count_services_by_kind(town),
         "private_count": sum(not service.is_open for service in town.services),
         "without_supplier": [

@@ -5,6 +5,7 @@ from typing import Any
 from django.core.paginator import Paginator
 from django.db.models import Q
 from django.http import HttpRequest, HttpResponseBase
+from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from boucle.before.dominos.engine import deadlocks
@@ -15,6 +16,7 @@ from boucle.before.dominos.power_cut import queries as power_cut_queries
 from boucle.before.dominos.queries import figures
 from boucle.before.dominos.queries.figures import SourcedFigure
 from boucle.before.dominos.runs import losses
+from boucle.before.plans import rules as plans_rules
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import or_404
@@ -27,22 +29,27 @@ PAGE_SIZE = 25
 
 @require_safe
 def inventory_list(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """List a territory's published inventories. Coordinators also see drafts."""
+    """List a territory's published inventories. Staff also see its power cut test, and coordinators its drafts."""
     place = layout.enter_territory(request, slug)
     can_manage = request.user.is_authenticated and accounts_rules.can_coordinate(request.user, place.pk)
     inventories = list(queries.list_inventories(place, drafts=can_manage)[:MAX_INVENTORIES])
     plans = power_cut_queries.list_testable_plans(place) if can_manage else []
+    tests = dict.fromkeys(plans, _("Test a power cut"))
+    for test in power_cut_queries.select_power_cuts(place) if request.user.is_authenticated else []:
+        if plans_rules.is_staff(test.plan, request.user):
+            tests[test.plan] = power_cut_queries.format_title(test)
     response = layout.render_page(
-        request, "dominos/list.html", {"place": place, "rows": inventories, "can_manage": can_manage, "plans": plans}
+        request, "dominos/list.html", {"place": place, "rows": inventories, "can_manage": can_manage, "tests": tests}
     )
     return page_cache.mark_public_if_anonymous(request, response, place)
 
 
 @require_safe
-def inventory_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
+@access.redirect_staff
+def inventory_detail(request: HttpRequest, slug: str, is_whole: bool) -> HttpResponseBase:
     """Show an inventory's schedules, service counts, deadlocks and challenges."""
-    inventory = access.get_readable_inventory(request, slug, is_whole=False)
-    town = queries.get_town(inventory, is_whole=False)
+    inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
+    town = queries.get_town(inventory, is_whole=is_whole)
     schedules = list(queries.list_schedules(inventory))
     for schedule in schedules:
         schedule.inventory = inventory
@@ -50,11 +57,11 @@ def inventory_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
         "town": town,
         "schedules": [(schedule, losses.format_run_title(schedule)) for schedule in schedules],
         "kinds": queries.count_services_by_kind(town),
-        "confidence_counts": queries.count_figures_by_confidence(inventory),
+        "confidence_counts": queries.count_figures_by_confidence(inventory, is_whole=is_whole),
         "loops": list_black_start_deadlocks(town),
         "challenges": queries.list_challenges(inventory),
     }
-    return access.render_reader_page(request, inventory, TEMPLATE, context, is_whole=False)
+    return access.render_reader_page(request, inventory, TEMPLATE, context, is_whole=is_whole)
 
 
 def list_black_start_deadlocks(town: queries.Town) -> list[tuple[list[str], int]]:
@@ -69,6 +76,7 @@ def list_black_start_deadlocks(town: queries.Town) -> list[tuple[list[str], int]
 
 
 @require_safe
+@access.redirect_staff
 def service_list(request: HttpRequest, slug: str, is_whole: bool) -> HttpResponseBase:
     """List an inventory's services, optionally filtered by `?kind=`."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
@@ -82,6 +90,7 @@ def service_list(request: HttpRequest, slug: str, is_whole: bool) -> HttpRespons
 
 
 @require_safe
+@access.redirect_staff
 def service_detail(request: HttpRequest, slug: str, code: str, is_whole: bool) -> HttpResponseBase:
     """Show a service's numeric values with their sources, its dependencies, and the public's objections."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
