@@ -119,7 +119,7 @@ def test_the_cnfpt_process_leads_from_a_vote_to_a_table_and_back(browser: Browse
     workshops.written(
         workshops.step_under_way(made, user, 2), "Partager le pouvoir", "Assumer l’erreur", "Faire simple"
     )
-    workshops.step_under_way(made, user, 4)
+    workshops.step_under_way(made, user, 3)
     with open_page(browser, live_server) as desk, open_page(browser, live_server, viewport=PHONE) as phone:
         sign_in(desk, live_server, user)
         desk.goto(f"/workshops/{made.contribution.reference}/lead/")
@@ -127,7 +127,7 @@ def test_the_cnfpt_process_leads_from_a_vote_to_a_table_and_back(browser: Browse
         for _ in range(2):
             phone.get_by_role("button", name=re.compile(r"^2\. Assumer l’erreur")).click()
         expect(phone.locator(".remaining")).to_contain_text(re.compile(r"0 / 2\s+Enregistré"))
-        desk.get_by_role("button", name="Passer à l’étape 5").click()
+        desk.get_by_role("button", name="Passer à l’étape 4").click()
         phone.get_by_role("button", name="Rejoindre cette table").first.click()
         expect(phone.locator(".topic")).to_have_text("Assumer l’erreur")
         write(phone, "Le droit à l’erreur")
@@ -138,7 +138,7 @@ def test_the_cnfpt_process_leads_from_a_vote_to_a_table_and_back(browser: Browse
         phone.get_by_role("button", name="Retenir pour la plénière").click()
         phone.get_by_label("Synthèse pour la plénière").fill("Oser tester")
         phone.get_by_role("button", name="Enregistrer la synthèse").click()
-        desk.get_by_role("button", name="Passer à l’étape 6").click()
+        desk.get_by_role("button", name="Passer à l’étape 5").click()
         expect(desk.locator(".work-table").first).to_contain_text(re.compile("Oser tester.*Le droit à l’erreur", re.S))
 
 
@@ -147,12 +147,19 @@ def test_the_liege_process_compares_four_models_at_one_of_three_tables(
 ) -> None:
     made, user = workshops.workshop("liege")
     workshops.participant(made, "Geai")
+    workshops.step_under_way(made, user, 7)
     workshops.step_under_way(made, user, 8)
     table = Table.objects.get(name="Atelier-scénarios")
     with (
         open_page(browser, live_server, viewport={"width": 1920, "height": 1080}) as wall,
         open_page(browser, live_server, viewport=PHONE) as phone,
     ):
+        wall.goto(f"/w/{made.code}/screen/?step=7")
+        for number in range(1, 5):
+            expect(wall.locator("#pager span")).to_have_text(f"{number} / 4")
+            expect(wall.locator(".criterion:visible")).to_have_count(6)
+            expect(wall.locator(".criterion:visible").last).to_be_in_viewport(ratio=0.99)
+            wall.keyboard.press("ArrowRight")
         wall.goto(f"/w/{made.code}/screen/?table={table.pk}")
         join(phone, made.code, "Héron")  # seated at the emptiest table
         phone.get_by_label("Modèle").select_option(label="Démarche Living Lab")

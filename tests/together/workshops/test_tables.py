@@ -64,16 +64,16 @@ def test_a_corrected_vote_reassigns_idle_tables_and_warns_about_the_others(clien
     made = lead(client, "cnfpt", 2)
     press(client, made, "paper", on=2, text="A\nB\nC\nD\nE\nF")
     field = {card.text: f"hands_{card.pk}" for card in Card.objects.all()}
+    press(client, made, "go", step=3)
+    press(client, made, "hands", on=3, **{field[name]: 9 - rank for rank, name in enumerate("ABCD")})
     press(client, made, "go", step=4)
-    press(client, made, "hands", on=4, **{field[name]: 9 - rank for rank, name in enumerate("ABCD")})
-    press(client, made, "go", step=5)
     press(client, made, "paper", on=Table.objects.get(topic__text="C").step, text="Déjà au travail")
-    assert "plus retenue" not in press(client, made, "hands", on=4, **{field["E"]: 20})
-    page = press(client, made, "hands", on=4, **{field["F"]: 30})
+    assert "plus retenue" not in press(client, made, "hands", on=3, **{field["E"]: 20})
+    page = press(client, made, "hands", on=3, **{field["F"]: 30})
     assert [table.topic.text for table in Table.objects.all()] == ["A", "B", "C", "E"]
     assert "Table 3 travaille sur une question qui n’est plus retenue" in page and "n’a pas de table : F" in page
     made.held_at = clock.now().replace(hour=8)
-    assert [slot.step.position for slot in programme.list_slots(load_board(made)) if slot.is_new_day] == [1, 5]
+    assert [slot.step.position for slot in programme.list_slots(load_board(made)) if slot.is_new_day] == [1, 4]
 
 
 def test_the_plenary_shows_the_grid_and_placements_of_a_table_without_a_summary(client: Client) -> None:

@@ -18,6 +18,7 @@ from boucle.together.workshops.cards import projects
 from boucle.together.workshops.cards.actions.projects import SheetEdit
 from boucle.together.workshops.formats.projects import MAX_FIELD_LENGTH, PROJECT_FIELDS
 from boucle.together.workshops.models import Card, Step
+from boucle.together.workshops.steps.tallies import Tally
 
 
 class ConcurrentEditForm(forms.Form):
@@ -100,7 +101,16 @@ class ConfirmProjectForm(ProjectForm):
         help_text=_("They are notified, and reminded when it is late."),
         required=False,
     )
-    field_order = ["title", "carrier", "owner"]
+    overrule = forms.BooleanField(
+        label=_("Create the task although the workshop did not adopt this project"),
+        error_messages={"required": _("This project was not adopted. Put it to the vote again, or tick this box.")},
+    )
+    field_order = ["overrule", "title", "carrier", "owner"]
+
+    def __init__(self, data: Any, *, step: Step, card: Card | None, verdict: Tally | None) -> None:
+        super().__init__(data, step=step, card=card)
+        if verdict is None or verdict.is_adopted or self.task is not None:
+            del self.fields["overrule"]
 
     def adapt_fields(self) -> None:
         self.fields["carrier"].required = self.fields["due_on"].required = True

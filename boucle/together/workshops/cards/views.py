@@ -84,13 +84,15 @@ def edit_project(request: MemberRequest, reference: str, number: int) -> HttpRes
     if step is None:
         messages.error(request, _("This workshop has no step for project sheets: add one."))
         return redirect("workshops:lead", reference)
-    form = forms.ConfirmProjectForm(form_actions.get_post_data(request), step=step, card=card)
+    sheet = _find_sheet(board, step, card)
+    verdict = board.verdicts.get(sheet.pk) if sheet else None
+    form = forms.ConfirmProjectForm(form_actions.get_post_data(request), step=step, card=card, verdict=verdict)
 
     def save() -> None:
         projects.confirm_project(step=step, user=user, edit=form.build_edit(), owner=form.cleaned_data["owner"])
         messages.success(request, _("The project is confirmed, and tracked as a task."))
 
-    context = steps_context.build_step_context(board, step) | {"is_facilitator": True}
+    context = steps_context.build_step_context(board, step) | {"is_facilitator": True, "verdict": verdict}
     return _handle_project_form(request, form, save, context, access.build_dashboard_url(workshop, step.number))
 
 
@@ -133,8 +135,13 @@ def _find_project_step(request: HttpRequest, board: Board, card_id: int) -> tupl
     wanted = parse_int(request.GET.get("step"), card.step.number if card else 0)
     step = next((step for step in steps if step.number == wanted), next(iter(steps), None))
     if step is not None and request.method != "POST":
-        card = next((sheet for sheet in board.list_created(step) if card_id in board.origins[sheet.pk]), card)
+        card = _find_sheet(board, step, card)
     return step, card
+
+
+def _find_sheet(board: Board, step: Step, card: Card | None) -> Card | None:
+    """Return the sheet that was started from a card, or else the card."""
+    return next((sheet for sheet in board.list_created(step) if card and card.pk in board.origins[sheet.pk]), card)
 
 
 def _handle_project_form(

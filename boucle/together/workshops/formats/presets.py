@@ -56,20 +56,20 @@ FORMATS: dict[str, Format] = {
     ),
     "cnfpt": Format(
         _("Innovation university (CNFPT)"),
-        _("Two days. The plenary votes for four questions; four tables each turn one into a project."),
+        _("Two days. The plenary votes for four questions; four tables each turn one into a project, put to consent."),
         (
             FormatStep("presentation", title=_("Testimonies from the field"), minutes=60),
             FormatStep("collect"),
-            FormatStep("group", (2,)),
-            FormatStep("choose", (3,)),
+            FormatStep("choose", (2,)),
             FormatStep(
                 "breakout",
-                (4,),
+                (3,),
                 minutes=180,
                 settings={"deals_topics": True, "next_day": True},
                 tables=(("", "question"),) * 4,
             ),
             FormatStep("summary", minutes=40),
+            FormatStep("consent", (5,), settings={"projects_only": True}),
         ),
     ),
     "liege": Format(

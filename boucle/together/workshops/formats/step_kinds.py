@@ -57,6 +57,7 @@ STEP_KINDS: dict[str, StepKind] = {
         _("Rephrase the question until it calls for action: it is open, blames nobody and has several answers."),
         _("Three prompts: who else could ask this? What if the “not” went away? How would we know it is answered?"),
         30,
+        settings={"sets_topic": True},
     ),
     "mirror": StepKind(
         StepType.CARDS,

@@ -125,6 +125,11 @@ class Step(models.Model):
         return self.type in WRITING_TYPES
 
     @property
+    def sets_topic(self) -> bool:
+        """Whether the step rewords its table's question for the steps that follow."""
+        return bool(self.settings.get("sets_topic") and self.table and self.source_id == self.table.breakout_id)
+
+    @property
     def speaker_id(self) -> int | None:
         return next(reversed(self.progress.get("speakers", [])), None)
 

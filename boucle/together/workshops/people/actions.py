@@ -21,7 +21,7 @@ from boucle.together.workshops import rules
 from boucle.together.workshops.cards.actions import duplicates
 from boucle.together.workshops.enums import AccessNeed, StepType
 from boucle.together.workshops.models import Mark, NeedCount, Participant, Step, Table, Workshop
-from boucle.together.workshops.steps.actions import base, topics
+from boucle.together.workshops.steps.actions import base, topics, verdicts
 from boucle.together.workshops.tables import actions as tables_actions
 
 MAX_NICKNAME_LENGTH, MAX_ROLE_LENGTH = 40, 80
@@ -180,6 +180,7 @@ def merge_participants(*, duplicate: Participant, into: Participant, user: User)
     into.save(update_fields=["contact"])
     duplicate.delete()
     topics.reassign_topics(workshop)
+    verdicts.update_tasks(workshop)
     return dropped
 
 

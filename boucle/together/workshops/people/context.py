@@ -106,7 +106,7 @@ def _list_cards_awaiting_reason(board: Board, step: Step | None, participant: Pa
 def _list_scopes(board: Board, step: Step | None) -> list[str]:
     """Return the names under which this step's page listens for live "reload" events, such as `step-3` or `table-12`.
 
-    Include `cards-N` for each earlier step N from which this step takes its cards.
+    Include `cards-N` for each earlier step N from which this step takes its cards or its question.
     """
     if step is None:
         return []
@@ -123,6 +123,8 @@ def _list_scopes(board: Board, step: Step | None) -> list[str]:
     upstream = board.list_sources(step)
     for source in upstream:
         upstream += [one for one in board.list_sources(source) if one not in upstream and not source.is_vote]
+    if step.table:
+        upstream += board.list_rewording_steps(step.table, step)
     return scopes + [f"cards-{source.number}" for source in upstream]
 
 

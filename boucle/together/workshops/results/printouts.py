@@ -32,8 +32,8 @@ BREAK_EVERY = 6  # characters of a long word
 def build_board(result: StepResult) -> Document:
     step = result.step
     items: list[report.Item] = [Prose(Markdown(step.instruction))]
-    if step.is_writing and len(result.inputs) == 1:
-        items.append(Paragraph(result.inputs[0].text, "quote"))
+    for entry in filter(None, [result.topic, *result.starting_points] if step.is_writing else []):
+        items += [Paragraph(card.text, "quote") for card in (entry.card, *entry.members)]
     if step.is_writing and len(step.lanes) > 1 and len(result.rows) == 1:
         cells = result.rows[0].cells
         head = [cell.name for cell in cells]

@@ -50,7 +50,8 @@ def build_report(result: Result) -> list[Item]:
     blocks: list[Item] = [Paragraph(_format_attendance(result))]
     if result.projects:
         blocks.append(Part(_("Project sheets")))
-        blocks += [block for sheet in result.projects for block in _build_project(sheet)]
+        sheets = sorted(result.projects, key=lambda sheet: sheet.is_refused)
+        blocks += [block for sheet in sheets for block in _build_project(sheet)]
     blocks += [*_build_plan_changes(result), Part(_("Programme")), build_programme(result)]
     ranked = {tally.card.pk for vote in result.votes for tally in vote.count.tallies}
     grouped = {
@@ -142,13 +143,14 @@ def _build_section(result: StepResult, level: int, ranked: set[int], grouped: se
 def _build_project(sheet: ProjectSheet) -> Iterator[Item]:
     table = sheet.card.step.table
     facts = [
+        (_("Verdict"), "\n".join(sheet.verdict.verdict_lines) if sheet.verdict else ""),
         (_("Working table"), table.name if table else ""),
         (_("Project owner"), sheet.carrier or _("To be decided")),
         (_("Deadline"), formatting.format_date(sheet.due_on) if sheet.due_on else _("To be decided")),
         (_("Progress"), sheet.status),
     ]
     rows = [[[str(label)], text.split("\n")] for label, text in [*facts, *sheet.lines] if text]
-    # Leave out the table's question, which already appears as the heading of the table's section.
+    # Leave out the table's question, which already appears at the top of the table's section.
     lineage = [line for line in sheet.lineage if table is None or [card.pk for card in line] != [table.topic_id]]
     if lineage:
         origins = [f"{line[0].step.title} → {' / '.join(card.text for card in line)}" for line in lineage]
@@ -173,7 +175,7 @@ def _build_plan_changes(result: Result) -> Iterator[Item]:
 
 def _build_table_heading(result: TableResult) -> Iterator[Item]:
     table = result.table
-    topic = table.topic.text if table.topic and not table.topic.is_aside else ""
+    topic = result.topic.card.text if result.topic else ""
     seated = len(result.board.seats[table.pk])
     facts = [
         ngettext("%(number)d participant", "%(number)d participants", seated) % {"number": seated},
@@ -182,6 +184,8 @@ def _build_table_heading(result: TableResult) -> Iterator[Item]:
     ]
     yield Part(" – ".join(filter(None, [table.name, topic])))
     yield Paragraph(" · ".join(filter(None, facts)))
+    if table.topic and not table.topic.is_aside and table.topic.text != topic:
+        yield Paragraph(_("Initial question: %(text)s") % {"text": table.topic.text})
     if table.summary:
         yield Prose(Markdown(table.summary))
 

@@ -4,6 +4,7 @@ from collections import defaultdict
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
+from math import ceil
 from typing import Any
 
 from django.utils.translation import gettext as _
@@ -17,6 +18,8 @@ from boucle.together.workshops.lineage import queries as lineage_queries
 from boucle.together.workshops.models import Card, Photo, Step, Table
 from boucle.together.workshops.steps import futures, tallies
 from boucle.together.workshops.steps.board import Board
+
+MAX_PROJECTED_COLUMNS = 5
 
 
 @dataclass(frozen=True)
@@ -49,10 +52,6 @@ class Row:
     name: str
     cells: list[Cell]
 
-    @property
-    def is_empty(self) -> bool:
-        return not any(cell.entries for cell in self.cells)
-
 
 @dataclass(frozen=True)
 class ModelSheet:
@@ -69,12 +68,17 @@ class ProjectSheet:
     due_on: date | None
     lines: list[tuple[Any, str]]
     lineage: list[list[Card]]
+    verdict: tallies.Tally | None
+
+    @property
+    def is_refused(self) -> bool:
+        return self.verdict is not None and not self.verdict.is_adopted
 
     @property
     def status(self) -> str:
         task = self.card.task
         if task is None:
-            return _("To be confirmed by the facilitator")
+            return _("To be reworked") if self.is_refused else _("To be confirmed by the facilitator")
         return f"{task.get_status_display()} ({task.reason})" if task.reason else str(task.get_status_display())
 
 
@@ -82,6 +86,20 @@ class ProjectSheet:
 class TableResult:
     board: Board
     table: Table
+    before: Step | None = None  # give the topic as it was before this step
+
+    @cached_property
+    def topic(self) -> Entry | None:
+        card = self.board.find_topic(self.table, self.before)
+        if card is None:
+            return None
+        is_own = card.step_id == self.table.breakout_id  # then it is no group, and cards need not be loaded
+        return Entry(card, [] if is_own else self.board.list_members(card), [])
+
+    @property
+    def initial_topic(self) -> Entry | None:
+        """The question by which people choose their table."""
+        return TableResult(self.board, self.table, self.table.breakout).topic
 
     @property
     def people(self) -> int:
@@ -101,7 +119,8 @@ class TableResult:
 
     @cached_property
     def key_cards(self) -> list[Card]:
-        return self.board.list_key_cards(self.table)
+        topic = self.board.find_topic(self.table)
+        return [card for card in self.board.list_key_cards(self.table) if card != topic]
 
 
 @dataclass(frozen=True)
@@ -116,6 +135,19 @@ class StepResult:
     @cached_property
     def inputs(self) -> list[Card]:
         return self.board.list_inputs(self.step)
+
+    @cached_property
+    def topic(self) -> Entry | None:
+        """The question of the step's table, as earlier steps left it."""
+        table = self.board.find_table(self.step.table_id) if self.step.table_id else None
+        return TableResult(self.board, table, self.step).topic if table else None
+
+    @property
+    def starting_points(self) -> list[Entry]:
+        """What to read while writing, besides the topic: the step's only input, or its groups with their cards."""
+        cards = [card for card in self.inputs if self.topic is None or card != self.topic.card]
+        entries = [Entry(card, self.board.list_members(card), []) for card in cards]
+        return [one for one in entries if one.members or len(self.inputs) == 1]
 
     @cached_property
     def input_entries(self) -> list[Entry]:
@@ -197,6 +229,13 @@ class StepResult:
             for lane, name in lanes
         ]
 
+    @property
+    def projected_grids(self) -> list[list[Row]]:
+        """The rows, shared evenly between grids that are narrow enough to project."""
+        width = len(self.rows[0].cells)
+        size = ceil(width / ceil(width / MAX_PROJECTED_COLUMNS))
+        return [[Row(row.name, row.cells[at : at + size]) for row in self.rows] for at in range(0, width, size)]
+
     @cached_property
     def tables(self) -> list[TableResult]:
         return [TableResult(self.board, table) for table in self.board.list_tables(self.step)]
@@ -243,6 +282,7 @@ class StepResult:
                 projects.get_deadline(card),
                 list_lines(card.project),
                 self.board.list_lineage(card)[:-1],
+                self.board.verdicts.get(card.pk),
             )
             for card in (self.board.list_created(self.step) if self.step.type == StepType.PROJECT else [])
         ]

@@ -91,8 +91,14 @@ class Board:
 
     @cached_property
     def late_objections(self) -> list[LateObjection]:
-        closed = [step for step in self.steps if step.type == StepType.CONSENT and step.closed_at]
-        return list(LateObjection.objects.filter(step__in=closed).select_related("step", "card", "participant"))
+        steps = [step for step in self._closed_consents if step.progress.get("has_late_objections", True)]
+        return list(LateObjection.objects.filter(step__in=steps).select_related("step", "card", "participant"))
+
+    @cached_property
+    def verdicts(self) -> dict[int, tallies.Tally]:
+        """By card id, the last closed consent vote in which somebody answered on the card or its group."""
+        rows = [tally for step in self._closed_consents for tally in self.count(step).tallies if tally.verdict]
+        return {card.pk: tally for tally in rows for card in [tally.card, *self.list_members(tally.card)]}
 
     @property
     def current(self) -> Step | None:
@@ -103,6 +109,15 @@ class Board:
 
     def find_table(self, table_id: int | None) -> Table | None:
         return next((table for table in self.tables if table.pk == table_id), None)
+
+    def find_topic(self, table: Table, before: Step | None = None) -> Card | None:
+        """Return a table's question, as reworded so far or before a step: the wording chosen, or else the latest."""
+        topic = self._find_rewording(table, before) or table.topic
+        return topic if topic and not topic.is_aside else None
+
+    def list_rewording_steps(self, table: Table, before: Step | None = None) -> list[Step]:
+        steps = self.steps[: self.steps.index(before)] if before else self.steps
+        return [step for step in steps if step.table_id == table.pk and step.sets_topic and step.began_at]
 
     def list_steps(self, table_id: int | None = None) -> list[Step]:
         """Return the programme of a table, or of the plenary."""
@@ -144,6 +159,8 @@ class Board:
                 cards += self.list_outputs(source)
             else:
                 cards += self._list_table_inputs(step, source)
+        if step.settings.get("projects_only"):
+            cards = [card for card in cards if card.step.type == StepType.PROJECT] or cards
         return [card for card in dict.fromkeys(cards) if not card.is_aside]
 
     def list_outputs(self, step: Step) -> list[Card]:
@@ -218,9 +235,8 @@ class Board:
         pending = [card]
         while pending:
             item = pending.pop()
-            topic_id = item.step.table.topic_id if item.step.table else None
-            origins = [self.cards.get(pk or 0) for pk in [*self.origins[item.pk], item.subject_id, topic_id]]
-            for source in [*self.list_members(item), *origins]:
+            origins = [self.cards.get(pk or 0) for pk in [*self.origins[item.pk], item.subject_id]]
+            for source in [*self.list_members(item), *origins, self._find_step_topic(item.step)]:
                 if source is not None and source.pk not in ancestors and not source.is_aside:
                     ancestors[source.pk] = source
                     pending.append(source)
@@ -243,8 +259,20 @@ class Board:
     def _get_wording(self, card: Card, version: int) -> Card | Wording:
         return card if version >= card.version else self._wordings[card.pk, version]
 
+    def _find_step_topic(self, step: Step) -> Card | None:
+        if step.table is None:
+            return None
+        return self._find_rewording(step.table, step) or self.cards.get(step.table.topic_id or 0)
+
+    def _find_rewording(self, table: Table, before: Step | None) -> Card | None:
+        rewording = None
+        for step in self.list_rewording_steps(table, before):
+            cards = [card for card in self.list_created(step) if card.pk not in step.progress.get("outdated", ())]
+            rewording = max(cards, key=lambda card: (card.is_highlighted, card.pk), default=rewording)
+        return rewording
+
     def _list_table_inputs(self, step: Step, breakout: Step) -> list[Card]:
-        topic = self.cards.get(step.table.topic_id or 0) if step.table else None
+        topic = self._find_step_topic(step)
         inputs = self.list_inputs(breakout)
         # When a table compares models, the models stay its input even if the table has its own question.
         is_comparison = step.type in (StepType.GRID, StepType.PLANE) and any(
@@ -270,6 +298,10 @@ class Board:
         while (group := self.cards.get(card.group_id or 0)) and group.step_id == step.pk and not group.is_aside:
             card = group
         return card
+
+    @property
+    def _closed_consents(self) -> list[Step]:
+        return [step for step in self.steps if step.type == StepType.CONSENT and step.closed_at]
 
     @property
     def _scope(self) -> Q:

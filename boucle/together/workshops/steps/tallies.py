@@ -69,6 +69,20 @@ class Tally:
         return self.verdict in (decision.CONSENSUS, decision.CONSENT)
 
     @property
+    def verdict_label(self) -> str:
+        """The outcome, for display beside the card's current text."""
+        if self.wording == self.card:
+            return self.outcome
+        return _("%(verdict)s, on an earlier text") % {"verdict": self.outcome}
+
+    @property
+    def verdict_lines(self) -> list[str]:
+        return [
+            self.verdict_label,
+            *(_("“%(text)s”") % {"text": mark.reason} for mark in self.objections if mark.reason),
+        ]
+
+    @property
     def median(self) -> tuple[float, float] | None:
         if not self.places:
             return None
@@ -106,6 +120,10 @@ class Count:
     @cached_property
     def max_dots(self) -> int:
         return max((tally.dots for tally in self.tallies), default=0)
+
+    @property
+    def adopted(self) -> int:
+        return sum(tally.is_adopted for tally in self.tallies)
 
     @property
     def tied(self) -> list[Tally]:

@@ -52,13 +52,23 @@ def update_table(*, table: Table, user: User, details: TableDetails) -> None:
     workshop = base.lock_workshop(table.breakout.workshop, user)
     table.name = text.clean_line(details.name)
     table.host = text.clean_line(details.host)
+    former_question = table.topic.text if table.topic else ""
     table.topic = _save_question(table, details.question) if details.question else details.topic
+    if table.topic and table.topic.text != former_question:
+        _outdate_rewordings(table)
     table.rapporteur = details.rapporteur
     table.save(update_fields=["name", "host", "topic", "rapporteur"])
     if details.rapporteur is not None:
         _seat(table, details.rapporteur)
     base.reload_pages(workshop, f"table-{table.pk}")
     base.reload_pages(workshop, f"step-{table.breakout.number}")
+
+
+def _outdate_rewordings(table: Table) -> None:
+    """Stop the wordings of a former question from replacing the new one."""
+    for step in table.steps.filter(type=StepType.REWRITE):
+        step.progress["outdated"] = list(step.cards.values_list("pk", flat=True))
+        step.save(update_fields=["progress"])
 
 
 def _save_question(table: Table, question: str) -> Card:

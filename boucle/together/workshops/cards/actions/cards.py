@@ -173,7 +173,11 @@ def set_aside(*, card: Card, user: rules.Leader, reason: str = "", is_aside: boo
 
 @transaction.atomic
 def set_highlighted(*, card: Card, user: rules.Leader, is_highlighted: bool) -> None:
-    _save_and_broadcast(_lock_for_leader(card, user), is_highlighted=is_highlighted)
+    locked = _lock_for_leader(card, user)
+    if is_highlighted and locked.step.sets_topic:  # a table has one question
+        for other in locked.step.cards.filter(is_highlighted=True):
+            _save_and_broadcast(other, is_highlighted=False)
+    _save_and_broadcast(locked, is_highlighted=is_highlighted)
 
 
 @transaction.atomic

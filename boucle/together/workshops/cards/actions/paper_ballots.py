@@ -13,7 +13,7 @@ from boucle.together.workshops.cards.actions import marks
 from boucle.together.workshops.enums import ConsentAnswer, StepType
 from boucle.together.workshops.models import Participant, Step, Workshop
 from boucle.together.workshops.people.actions import MAX_NICKNAME_LENGTH, clean_nickname
-from boucle.together.workshops.steps.actions import base, topics
+from boucle.together.workshops.steps.actions import base, topics, verdicts
 from boucle.together.workshops.steps.board import load_board
 
 
@@ -54,6 +54,7 @@ def record_paper_ballot(*, step: Step, user: rules.Leader, nickname: str, answer
             raise NotAllowedError(_("Choose an answer for each reason entered."))
     if locked.closed_at is not None:
         topics.reassign_topics(locked.workshop)
+        verdicts.update_tasks(locked.workshop)
         base.reload_step_pages(locked)
 
 

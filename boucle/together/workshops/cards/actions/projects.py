@@ -21,7 +21,8 @@ from boucle.together.workshops.engine import merge
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.formats.projects import PROJECT_FIELDS
 from boucle.together.workshops.models import Card, Participant, Step
-from boucle.together.workshops.steps.actions import base
+from boucle.together.workshops.steps.actions import base, verdicts
+from boucle.together.workshops.steps.board import load_board
 
 DUE_TIME = time(18)
 
@@ -62,7 +63,7 @@ def confirm_project(*, step: Step, user: User, edit: SheetEdit, owner: User | No
         role=fit(Task, "role", card.project.get("carrier", "")),
         owner=owner,
         due_at=timezone.make_aware(datetime.combine(datetime.fromisoformat(due_on), DUE_TIME)) if due_on else None,
-        detail=fit(Task, "detail", "\n\n".join(lines)),
+        detail=verdicts.prepend_verdict("\n\n".join(lines), load_board(locked.workshop).verdicts.get(card.pk)),
         origin=workshop,
     )
     if card.task is not None:

@@ -8,7 +8,7 @@ from boucle.foundation.core.languages import site_language
 from boucle.foundation.messages.actions.notifier import Email, notify
 from boucle.together.workshops.enums import ConsentAnswer
 from boucle.together.workshops.models import Card, Participant, Step
-from boucle.together.workshops.steps.actions import base
+from boucle.together.workshops.steps.actions import base, verdicts
 
 
 def receive_late(*, step: Step, participant: Participant, card: Card, reason: str) -> None:
@@ -19,6 +19,7 @@ def receive_late(*, step: Step, participant: Participant, card: Card, reason: st
     if counted and counted.lacks_reason and step.workshop.is_open:
         counted.reason = reason
         counted.save(update_fields=["reason"])
+        verdicts.update_tasks(step.workshop)
     else:
         _keep_aside(step, participant, card, reason)
     base.reload_pages(step.workshop, f"person-{participant.pk}")
@@ -40,6 +41,8 @@ def _keep_aside(step: Step, participant: Participant, card: Card, reason: str) -
     earlier = step.late_objections.filter(card=card, participant=participant)
     if not earlier.exists():
         step.late_objections.create(card=card, participant=participant, reason=reason)
+        step.progress["has_late_objections"] = True
+        step.save(update_fields=["progress"])
     elif reason:
         earlier.update(reason=reason)
     if not step.workshop.is_open:  # nobody is watching the dashboard any more

@@ -14,7 +14,7 @@ from boucle.foundation.live import actions as live_actions
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import VOTING_TYPES, StepType
 from boucle.together.workshops.models import Participant, Step, Table
-from boucle.together.workshops.steps.actions import base, objections, topics
+from boucle.together.workshops.steps.actions import base, objections, topics, verdicts
 from boucle.together.workshops.steps.board import load_board
 
 MAX_TIMER_SECONDS = 24 * 3600
@@ -39,12 +39,15 @@ def _close_vote(step: Step) -> None:
         return
     board = load_board(step.workshop, step)
     step.progress |= {
+        "has_late_objections": False,  # spares every page a query
         "electorate": sorted(board.list_electors(step)),
         "ballot": [card.pk for card in board.list_inputs(step)],
         "versions": {str(card.pk): card.version for card in board.cards.values() if card.version > 1},
     }
     step.closed_at = clock.now()
     step.save(update_fields=["progress", "closed_at"])
+    if step.type == StepType.CONSENT:
+        verdicts.update_tasks(step.workshop)
 
 
 @transaction.atomic
@@ -88,6 +91,7 @@ def set_vote_closed(*, step: Step, user: rules.Leader, is_closed: bool) -> None:
         objections.count_late(locked)
         locked.closed_at = None
         locked.save(update_fields=["closed_at"])
+        verdicts.update_tasks(locked.workshop)
     base.reload_step_pages(locked)
 
 
