@@ -7,6 +7,8 @@ from boucle.site.departures.views import end_access
 from boucle.site.group import views as group_views
 from boucle.site.group.access import edit_group_access
 from boucle.site.membership.views import joining, leaving, profile
+from boucle.site.participation.codes import enter_code
+from boucle.site.participation.views import choose_project, project_list
 from boucle.site.setup.datasets.views import commune_dataset_list, dataset_list
 from boucle.site.setup.views import administration, api_keys, checklist, logos, settings, themes
 from boucle.site.views import home, languages, legal, pages, tools
@@ -22,6 +24,15 @@ urlpatterns = [
     path("t/<slug:slug>/communes/", group_views.commune_list, name="communes"),
     path("t/<slug:slug>/communes/<slug:commune_slug>/remind/", group_views.remind_commune, name="remind_commune"),
     path("t/<slug:slug>/tools/", tools.tool_list, name="tools"),
+    path("t/<slug:slug>/participation/", project_list, name="participation"),
+    path("t/<slug:slug>/participation/new/", choose_project, name="participation_new"),
+    path("t/<slug:slug>/consultations/prepared/", project_list, name="consultations"),
+    path("t/<slug:slug>/workshops/prepare/", project_list, name="workshops"),
+    path("t/<slug:slug>/budgets/", project_list, name="budgets"),
+    path("t/<slug:slug>/surveys/", project_list, name="surveys"),
+    path("take-part/", enter_code, name="code"),
+    path("w/", enter_code, name="workshop_code"),
+    path("circle/", enter_code, name="circle_code"),
     path("language/<str:code>/", languages.set_language, name="language"),
     path("about/", pages.about, name="about"),
     path("rights/", legal.privacy_notice, name="rights"),

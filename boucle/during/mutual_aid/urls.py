@@ -24,7 +24,6 @@ public_patterns = [
 ]
 circle_patterns = [
     path("t/<slug:slug>/neighbours/circle/", circles_views.create_circle, name="open_circle"),
-    path("circle/", circles_views.enter_code, name="circle_code"),
     path("circle/<str:code>/", circles_views.circle_detail, name="circle"),
     path("circle/<str:code>/write/", circles_views.post_note, name="write_in_circle"),
     path("circle/<str:code>/note/<int:number>/", circles_views.resolve_or_delete_note, name="settle"),

@@ -18,7 +18,7 @@ DECLARED = {
         "consultations": (
             "all_votes_csv answers_csv answers_json ballots_csv ballots_pb consent consultation join list "
             "lost map_json project_image projects receipts receipts_json report report_json report_pdf "
-            "result results rule_json statement statements_csv type_code verbatims votes_csv "
+            "result results rule_json statement statements_csv verbatims votes_csv "
             "idea idea_new ideas survey_public winner"
         ),
         "demo": "components try",
@@ -27,7 +27,7 @@ DECLARED = {
             "challenge contest inventory list measures_csv moment needs_csv outline ranking run "
             "schedule_csv service services services_csv timeline_csv"
         ),
-        "mutual_aid": "ask circle_code interest offer_help open_circle slip start",
+        "mutual_aid": "ask interest offer_help open_circle slip start",
         "guard": "challenge",
         "initiatives": "card claim clusters fiche leaflet list message photo propose report similar",
         "lessons": "errors format format_pdf formats lesson list loop review reviews testify testimony",
@@ -52,14 +52,17 @@ DECLARED = {
         "recovery": "declare public",
         "server": "health metrics ready",
         "search": "follow global",
-        "site": "about accessibility charter guide guides home language logo rights territory",
+        "site": (
+            "about accessibility charter circle_code code guide guides home language logo rights territory "
+            "workshop_code"
+        ),
         "standby": "procedure",
         "territories": "address street_names street_tile suggest",
         "crisis": (
             "alerts_feed alerts_manifest cap check_address declare notice notice_card notice_clusters notices "
             "offline_worker public_alerts push_worker report_signal sign_up"
         ),
-        "workshops": "ballots board csv json kit lab lab_join list photo report type_code votes workshop",
+        "workshops": "ballots board csv json kit lab lab_join list photo report votes workshop",
     },
     Access.LINK: {
         "accounts": "invitation link",
@@ -122,7 +125,10 @@ DECLARED = {
         "directory": "map map_document map_gaps",
         "mutual_aid": "register_log rules",
         "library": "session_screen sessions",
-        "site": "commune_datasets membership territory_logo",
+        "site": (
+            "budgets commune_datasets consultations membership participation participation_new surveys "
+            "territory_logo workshops"
+        ),
         "moderation": "dashboard situation_close situation_merge situation_reopen situations",
         "plans": "conduct managed_plans notes removed_sections",
         "town": "list overview",
@@ -186,13 +192,13 @@ ON_LAPTOP = {
         "situation_new situation_phase still_true"
     ),
     "mutual_aid": (
-        "add_registered_person answer_need answer_offer ask availability call campaign campaigns circle circle_code "
+        "add_registered_person answer_need answer_offer ask availability call campaign campaigns circle "
         "circle_member end_campaign interest interest_calls interest_grid leave_circle need need_command next_call "
         "offer offer_help one_call open_circle register registered_person restore_need restore_offer revise_need "
         "revise_offer rules settle volunteer withdraw_need withdraw_offer write_in_circle"
     ),
     "plans": "activate call_out play play_alone reached seen",
-    "site": "language",
+    "site": "circle_code code language workshop_code",
     "sms": "status test_link webhook",
     "standby": "laptop laptop_sms sign_in",
     "tasks": "entrusted move upload",

@@ -33,6 +33,12 @@ from boucle.site.registry import navigation, tools
 
 Scopes = Sequence[Scope]
 MODERATION_PAGES = "boucle.commons.moderation.urls.queue_patterns"
+PARTICIPATION_PAGES = (
+    "boucle.together.consultations.urls.facilitator_patterns "
+    "boucle.together.consultations.urls.budget_patterns "
+    "boucle.together.consultations.urls.survey_patterns "
+    "boucle.together.workshops.urls.facilitator_patterns"
+)
 
 
 def _can_decide(scopes: Scopes) -> bool:
@@ -93,7 +99,7 @@ class StaffMenuItem:
     in_territory: bool = False  # the route takes the coordinated territory's slug
     in_group: bool = False  # it takes the slug of the member's group instead
     is_public: bool = False  # True for a public page, which exists only if the site serves the territory
-    pages: str = ""  # dotted path of a list of URL patterns; the item is highlighted on those pages
+    pages: str = ""  # dotted paths of lists of URL patterns; the item is highlighted on those pages
     tool: tools.Tool | None = None  # None: the item is always there
     query: str = ""
 
@@ -189,19 +195,12 @@ STAFF_MENU = (
             _build_tool_item(tools.DIRECTORY),
             StaffMenuItem(_("Reports and requests"), "initiatives:waiting", _can_decide, tool=tools.DIRECTORY),
             _build_coordinator_item(_("Import listings"), "opendata:import", tool=tools.DIRECTORY),
-            _build_tool_item(tools.PARENTS),
         ),
     ),
     StaffMenuGroup(
         _("Participation"),
         "messages-square",
-        (
-            _build_tool_item(tools.CONSULTATIONS, "boucle.together.consultations.urls.facilitator_patterns"),
-            _build_tool_item(tools.WORKSHOPS, "boucle.together.workshops.urls.facilitator_patterns"),
-            _build_tool_item(tools.BUDGETS, "boucle.together.consultations.urls.budget_patterns"),
-            _build_tool_item(tools.SURVEYS, "boucle.together.consultations.urls.survey_patterns"),
-            _build_tool_item(tools.PANEL),
-        ),
+        (_build_tool_item(tools.PARTICIPATION, PARTICIPATION_PAGES),),
     ),
     StaffMenuGroup(_("Other tools"), "plus", (_build_coordinator_item(_("Other tools"), "site:tools"),)),
     StaffMenuGroup(
@@ -278,7 +277,7 @@ def _build_group_link(group: StaffMenuGroup, links: list[NavLink]) -> NavLink:
 
 def _find_switched_off(items: Iterable[StaffMenuItem], territories: list[Territory]) -> set[tools.Tool]:
     switched_on = {key for each in territories for key in each.tools.split()}
-    return {item.tool for item in items if item.tool and item.tool.key not in switched_on}
+    return {item.tool for item in items if item.tool and item.tool.keys.isdisjoint(switched_on)}
 
 
 def _count_waiting(
@@ -309,8 +308,11 @@ def _is_current(item: StaffMenuItem, url: str, request: HttpRequest) -> bool:
 
 @cache
 def _list_route_names(item: StaffMenuItem) -> frozenset[str]:
-    namespace = item.route.partition(":")[0]
-    return frozenset(f"{namespace}:{pattern.name}" for pattern in import_string(item.pages))
+    names = set()
+    for path in item.pages.split():
+        namespace = import_string(f"{path.rpartition('.')[0]}.app_name")
+        names |= {f"{namespace}:{pattern.name}" for pattern in import_string(path)}
+    return frozenset(names)
 
 
 def _pick_coordinated_territory(request: HttpRequest, scopes: Scopes) -> Territory | None:

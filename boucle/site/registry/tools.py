@@ -26,6 +26,11 @@ class Tool:
     icon: str
     route: str  # of its first page, which takes a territory's slug
     records: Sequence[Records]
+    former_keys: Sequence[str] = ()  # of the tools merged into it, which may still be stored or posted
+
+    @property
+    def keys(self) -> set[str]:
+        return {self.key, *self.former_keys}
 
 
 def _select(model: type[Model], path: str = "territory", **conditions: Any) -> Records:
@@ -55,6 +60,7 @@ DIRECTORY = Tool(
     "map-pin",
     "moderation:dashboard",
     (_select(Contribution, kind="initiative"),),
+    former_keys=("parents",),
 )
 KIT = Tool(
     "kit",
@@ -63,14 +69,6 @@ KIT = Tool(
     "backpack",
     "library:kit",
     (_select(Notebook, preset=NotebookPreset.KIT),),
-)
-PARENTS = Tool(
-    "parents",
-    _("Parents’ space"),
-    _("Gather childcare, school news and advice for families."),
-    "baby",
-    "library:parents",
-    (_select(Notebook, preset=NotebookPreset.PARENTS),),
 )
 DOMINOS = Tool(
     "dominos",
@@ -88,45 +86,14 @@ ACTORS = Tool(
     "directory:map",
     (_select(Contribution, kind="actor"),),
 )
-WORKSHOPS = Tool(
-    "workshops",
-    _("Workshops"),
-    _("Run a meeting with tables, notes and votes, then publish its report."),
-    "presentation",
-    "workshops:prepared",
-    (_select(Contribution, kind="workshop"),),
-)
-CONSULTATIONS = Tool(
-    "consultations",
-    _("Consultations"),
-    _("Ask residents or experts, by vote or by Delphi survey."),
-    "vote",
-    "consultations:prepared",
-    (_select(Contribution, kind="consultation"),),
-)
-BUDGETS = Tool(
-    "budgets",
-    _("Participatory budgets"),
-    _("Collect ideas, put them to the vote and follow the projects."),
-    "coins",
-    "consultations:budgets",
-    (_select(Contribution, kind="consultation", consultation__ideas_until__isnull=False),),
-)
-SURVEYS = Tool(
-    "surveys",
-    _("Field surveys"),
-    _("Interview residents at the door, with or without a network."),
-    "clipboard-list",
-    "consultations:surveys",
-    (_select(Survey),),
-)
-PANEL = Tool(
-    "panel",
-    _("Standing panel"),
-    _("Invite the same volunteers to each new workshop or consultation."),
-    "users",
-    "workshops:lab_dashboard",
-    (_select(Lab),),
+PARTICIPATION = Tool(
+    "participation",
+    _("Participation"),
+    _("Run workshops, consultations, participatory budgets, field surveys and a standing panel."),
+    "messages-square",
+    "site:participation",
+    (_select(Contribution, kind__in=("workshop", "consultation")), _select(Survey), _select(Lab)),
+    former_keys=("workshops", "consultations", "budgets", "surveys", "panel"),
 )
 SESSIONS = Tool(
     "sessions",
@@ -141,14 +108,9 @@ TOOLS = (
     MUTUAL_AID,
     DIRECTORY,
     KIT,
-    PARENTS,
     DOMINOS,
     ACTORS,
-    WORKSHOPS,
-    CONSULTATIONS,
-    BUDGETS,
-    SURVEYS,
-    PANEL,
+    PARTICIPATION,
     SESSIONS,
 )
 

@@ -16,7 +16,7 @@ from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.territories import actions as territories_actions
 from boucle.site.registry import staff_menu, tools
 
-TOOLS_BY_KEY = {tool.key: tool for tool in tools.TOOLS}
+TOOLS_BY_KEY = {key: tool for tool in tools.TOOLS for key in tool.keys}
 
 
 class SwitchForm(ButtonForm):
@@ -31,19 +31,21 @@ def tool_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     if request.method == "POST":
         data = SwitchForm.parse(request)
         tool = or_404(TOOLS_BY_KEY.get(data["tool"]))
+        for key in tool.former_keys:
+            territories_actions.switch_tool(territory=territory, key=key, is_on=False)
         territories_actions.switch_tool(territory=territory, key=tool.key, is_on=data["is_on"])
         if data["is_on"]:
             messages.success(request, _format_added(tool))
         return redirect(request.path)
     counts = count_together({}, tested=tools.select_records(tools.TOOLS, [territory.pk]))
     holding_data = {tool for tool in tools.TOOLS if tools.holds_data(tool, counts)}
-    switched_on = territory.tools.split()
+    switched_on = {TOOLS_BY_KEY.get(key) for key in territory.tools.split()}
     context = {
-        "unused": [tool for tool in tools.TOOLS if tool not in holding_data and tool.key not in switched_on],
+        "unused": [tool for tool in tools.TOOLS if tool not in holding_data and tool not in switched_on],
         "used": [
             (tool, reverse(tool.route, args=[slug]) + KEEP_MAIN_MENU, tool in holding_data)
             for tool in tools.TOOLS
-            if tool in holding_data or tool.key in switched_on
+            if tool in holding_data or tool in switched_on
         ],
     }
     return render(request, "site/tools.html", context)
@@ -51,4 +53,6 @@ def tool_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 def _format_added(tool: tools.Tool) -> str:
     group = next(each for each in staff_menu.STAFF_MENU if any(item.tool is tool for item in each.items))
+    if group.label == tool.label:
+        return _("“%(tool)s” is now in the menu.") % {"tool": tool.label}
     return _("“%(tool)s” is now in the menu, under “%(group)s”.") % {"tool": tool.label, "group": group.label}

@@ -8,7 +8,7 @@ from django.utils.translation import pgettext_lazy
 class Method(models.TextChoices):
     DELPHI = "delphi", _("Delphi")
     OPINIONS = "opinions", _("opinion map")
-    BUDGET = "budget", _("dots and budget")
+    BUDGET = "budget", _("dot voting")
     CONSENT = "consent", _("consent")
     VOTE = "vote", _("vote")
 

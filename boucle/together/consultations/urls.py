@@ -30,7 +30,6 @@ FACILITATE = "c/<str:reference>/facilitate/"
 
 facilitator_patterns = [
     path("t/<slug:slug>/consultations/new/", consultation.create_consultation, name="new"),
-    path("t/<slug:slug>/consultations/prepared/", consultation.consultation_list, name="prepared"),
     path(FACILITATE, dashboard.dashboard, name="facilitate"),
     path(f"{FACILITATE}settings/", consultation.edit_settings, name="settings"),
     path(f"{FACILITATE}items/", items.item_list, name="items"),
@@ -68,7 +67,6 @@ facilitator_patterns = [
 ]
 
 budget_patterns = [
-    path("t/<slug:slug>/budgets/", ideas_staff.budget_list, name="budgets"),
     path("t/<slug:slug>/budgets/new/", ideas_staff.open_call, name="budget_new"),
     path(f"{FACILITATE}ideas/", ideas_staff.assessment_list, name="assessments"),
     path(f"{FACILITATE}ideas/deadline/", ideas_staff.edit_deadline, name="ideas_deadline"),
@@ -78,7 +76,6 @@ budget_patterns = [
     path(f"{FACILITATE}works/<int:number>/", ideas_staff.report_progress, name="progress"),
 ]
 survey_patterns = [
-    path("t/<slug:slug>/surveys/", surveys_views.survey_list, name="surveys"),
     path("t/<slug:slug>/surveys/new/", surveys_views.create_survey, name="survey_new"),
     path("surveys/<int:number>/grid/", surveys_views.edit_grid, name="survey_grid"),
     path("surveys/<int:number>/grid/import/", surveys_views.import_grid, name="survey_import"),
@@ -114,7 +111,6 @@ urlpatterns = [
     # Participants: access codes, ballots and votes
     path("c/<str:reference>/join/", entry.join_consultation, name="join"),
     path("statement/follow/<str:secret>/", statements.follow_statement, name="follow_statement"),
-    path("take-part/", entry.enter_code, name="type_code"),
     path("take-part/lost/", entry.request_new_link, name="lost"),
     path("take-part/<str:code>/", entry.participant_home, name="take_part"),
     path("take-part/<str:code>/link/", entry.show_access_code, name="link"),

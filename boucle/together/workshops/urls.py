@@ -34,7 +34,6 @@ public_patterns = [
     path("workshops/<str:reference>/kit.pdf", results_views.download_kit, name="kit"),
 ]
 participant_patterns = [
-    path("w/", people_views.enter_code, name="type_code"),
     path("w/<str:code>/", people_views.take_part, name="take_part"),
     path("w/<str:code>/write/", people_views.save_card, name="write"),
     path("w/<str:code>/dots/", people_views.place_dots, name="dots"),
@@ -50,7 +49,6 @@ participant_patterns = [
     path("w/<str:code>/screen/", people_views.projector_screen, name="screen"),
 ]
 facilitator_patterns = [
-    path("t/<slug:slug>/workshops/prepare/", steps_views.workshop_list, name="prepared"),
     path("t/<slug:slug>/workshops/prepare/new/", steps_views.create_workshop, name="new"),
     path("workshops/<str:reference>/lead/", steps_views.dashboard, name="lead"),
     path("workshops/<str:reference>/lead/meeting/", meeting_views.prepare_meeting, name="meeting"),

@@ -108,14 +108,14 @@ def test_an_invalid_field_is_reported_and_all_input_preserved(
     assert not Consultation.objects.exists()
 
 
-@pytest.mark.parametrize("route", ["new", "prepared"])
+@pytest.mark.parametrize("route", ["consultations:new", "site:participation", "site:participation_new"])
 def test_only_coordinators_of_the_territory_come_here(place: Territory, route: str) -> None:
-    url = reverse(f"consultations:{route}", args=[place.slug])
+    url = reverse(route, args=[place.slug])
     assert client_for(accounts.coordinator(place)).get(url).status_code == 200
     assert client_for(accounts.stranger()).get(url).status_code == 403
     assert client_for(accounts.referent(place)).get(url).status_code == 403
     assert client_for().get(url).status_code == 302
-    missing = reverse(f"consultations:{route}", args=["nulle-part"])
+    missing = reverse(route, args=["nulle-part"])
     assert client_for(accounts.stranger()).get(missing).status_code == 404
 
 
@@ -123,23 +123,23 @@ def test_the_list_has_what_is_prepared_and_what_runs(
     place: Territory, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     user = accounts.coordinator(place)
-    client, url = client_for(user), reverse("consultations:prepared", args=[place.slug])
+    client, url = client_for(user), reverse("site:participation", args=[place.slug])
     draft = consultations_factories.consultation(territory=place, user=user)
     running = consultations_factories.consultation(Method.VOTE, territory=place, user=user)
     consultations_factories.open_round(running)
     page = client.get(url)
-    assert (page.context["drafts"], page.context["running"], page.context["over"]) == ([draft], [running], [])
+    assert [[row.title for row in rows] for _title, rows in page.context["parts"]] == [[str(running), str(draft)], []]
     for _ in range(4):
         consultations_factories.consultation(territory=place, user=user)
-    with django_assert_max_num_queries(12):
+    with django_assert_max_num_queries(16):
         client.get(url)
 
 
 def test_the_work_navigation_leads_coordinators_there(place: Territory) -> None:
-    url = reverse("consultations:prepared", args=[place.slug])
+    url = reverse("site:participation", args=[place.slug])
     page = client_for(accounts.coordinator(place)).get(url)
     assert (url, "page") in [
-        (link["href"], link["aria-current"]) for link in read_page(page).all("link", "Consultations")
+        (link["href"], link["aria-current"]) for link in read_page(page).all("link", "Participation")
     ]
 
 

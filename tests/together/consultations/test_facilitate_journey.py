@@ -49,6 +49,7 @@ def part(page: Page, step: str, name: str) -> None:
 
 def create(page: Page, place: Territory) -> Consultation:
     page.goto(f"/t/{place.slug}/consultations/prepared/")
+    page.get_by_role("link", name="Lancer une démarche").click()
     page.get_by_role("link", name="Créer une consultation").click()
     page.get_by_role("radio", name="Delphi").check()
     page.get_by_label("La question, telle qu’on la lira").fill("Que faire avant une coupure ?")

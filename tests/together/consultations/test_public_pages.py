@@ -70,7 +70,7 @@ def opened(method: Method = Method.DELPHI, **settings: Any) -> Consultation:
 def test_a_territory_without_consultations_shows_an_empty_state_with_links() -> None:
     html = listed()
     assert "No consultation yet" in html
-    assert reverse("consultations:type_code") in html
+    assert reverse("site:code") in html
 
 
 def test_running_consultations_come_before_past_ones_and_drafts_are_hidden() -> None:
@@ -131,7 +131,7 @@ def test_somebody_enters_by_joining_or_with_a_code() -> None:
     consultations_factories.open_round(invited)
     html = shown(invited)
     assert join.format(invited.contribution.reference) not in html
-    assert reverse("consultations:type_code") in html
+    assert reverse("site:code") in html
 
 
 def test_between_two_rounds_nothing_is_to_be_done() -> None:
@@ -264,11 +264,11 @@ def test_other_rules_are_described_too(method: Method, rule: dict[str, object], 
 
 
 def test_an_invalid_code_is_rejected_and_the_input_preserved() -> None:
-    page = client_for().post(reverse("consultations:type_code"), {"code": "abc"})
+    page = client_for().post(reverse("site:code"), {"code": "abc"})
     html = page.content.decode()
     assert page.status_code == 422
     assert 'value="abc"' in html
-    assert "twelve letters and digits" in html
+    assert "This code opens nothing" in html
 
 
 def test_the_page_is_for_everybody_and_names_nobody_who_holds_it() -> None:
@@ -292,7 +292,7 @@ def read_all(page: Page, look: Look) -> None:
     look(page)
     page.get_by_role("link", name="J’ai déjà un code").click()
     page.get_by_label("Mon code", exact=True).fill("abc")
-    page.get_by_role("button", name="Entrer").click()
+    page.locator("main").get_by_role("button", name="Participer").click()
     expect(page.get_by_role("alert")).to_be_visible()
     look(page)
 

@@ -20,7 +20,7 @@ PHONE = {"width": 375, "height": 740}
 
 def join(page: Page, code: str, nickname: str) -> None:
     page.goto("/w/")
-    page.get_by_label("Code de l’atelier").fill(code)
+    page.get_by_role("textbox", name="Mon code").fill(code)
     page.locator("main").get_by_role("button", name="Participer").click()
     page.get_by_label("Votre surnom").fill(nickname)
     page.locator("main").get_by_role("button", name="Participer").click()

@@ -51,7 +51,7 @@ def test_people_join_with_a_code_and_a_nickname_and_write(led: tuple[Workshop, U
     press(client, made, "go", step=1)
     device = Client()
     wrong = device.post("/w/", {"code": "ZZZZ"})
-    assert wrong.status_code == 422 and "Aucun atelier n’a ce code" in wrong.content.decode()
+    assert wrong.status_code == 422 and "Ce code n’ouvre rien" in wrong.content.decode()
     page = device.post("/w/", {"code": made.code.lower()}, follow=True).content.decode()
     assert "Votre surnom" in page
     heron = join(made, "Héron")

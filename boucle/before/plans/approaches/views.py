@@ -164,7 +164,7 @@ def _render_approaches(
     subjects = placements.list_placements_by_subject(plan)
     is_coordinator = accounts_rules.can_coordinate(request.user, plan.territory_id)
     context: dict[str, Any] = {
-        "workshops_route": "workshops:prepared" if is_coordinator else "workshops:list",
+        "workshops_route": "site:participation" if is_coordinator else "workshops:list",
         "plan": plan,
         "approaches": approaches,
         "grid": [(head, [approach.rows[name] for approach in approaches]) for name, head in ROW_LABELS.items()],

@@ -129,6 +129,7 @@ class Person(Record):
     public_phone = models.CharField(max_length=30, blank=True)  # of the service, not of a person
     # One period per line; empty means always on call.
     on_call = models.TextField(max_length=4000, blank=True, default="")
+    actor = models.ForeignKey("actors.Stakeholder", models.SET_NULL, null=True, blank=True, related_name="contacts")
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
 
     class Meta(Record.Meta):

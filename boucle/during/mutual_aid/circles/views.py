@@ -51,19 +51,6 @@ class CreateCircleForm(JoinForm):
     field_order = ("name", "nickname")
 
 
-class CodeForm(forms.Form):
-    code = LineField(
-        label=gettext_lazy("The code on the poster"),
-        widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "characters", "spellcheck": "false"}),
-    )
-
-    def clean_code(self) -> str:
-        code = ids.normalize_code(self.cleaned_data["code"])
-        if not Circle.objects.filter(code=code).exists():
-            raise forms.ValidationError(_("No circle has this code: check it on the poster."))
-        return code
-
-
 class NoteForm(ButtonForm):
     answers = IdField()
     text = TextField()
@@ -122,21 +109,6 @@ def _join_page(
         **context,
     )
     return page_cache.mark_private(response)
-
-
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-def enter_code(request: HttpRequest) -> HttpResponseBase:
-    """Find a circle by the code on its poster."""
-    return form_actions.form_page(
-        request,
-        CodeForm,
-        save=lambda data: data["code"],
-        next_url=lambda code: reverse("mutual_aid:circle", args=[code]),
-        title=_("Join a circle"),
-        submit_label=_("Join the circle"),
-        base_template=layout.PUBLIC_LAYOUT,
-    )
 
 
 @never_cache
@@ -236,7 +208,7 @@ def download_poster(request: HttpRequest, code: str) -> HttpResponse:
         "language": (get_language() or "fr")[:2],
         "name": circle.name,
         "code": circle.code,
-        "address": build_shared_url(request, reverse("mutual_aid:circle_code")).partition("://")[2],
+        "address": build_shared_url(request, reverse("site:circle_code")).partition("://")[2],
         "words": {
             "title": _("Neighbours, let’s help each other"),
             "how": _("Scan, or type the code. A nickname is enough."),

@@ -37,7 +37,7 @@ def set_code_cookies(request: HttpRequest, response: HttpResponseBase, consultat
     if request.COOKIES.get(_get_cookie_name(LAST_CODE_COOKIE, consultation)) == formatted:
         return
     tokens.set_device_cookie(
-        response, _get_cookie_name(LAST_CODE_COOKIE, consultation), formatted, path=reverse("consultations:type_code")
+        response, _get_cookie_name(LAST_CODE_COOKIE, consultation), formatted, path=reverse("site:code")
     )
     if consultation.access == Access.PUBLIC:
         tokens.set_device_cookie(

@@ -11,6 +11,15 @@ from boucle.together.consultations.enums import Access, ConsentStep, Method, Sta
 MIN_CELL_SIZE = 3  # in a group of two, each can infer the other's answer
 
 
+BUDGET_STAGES: dict[str, object] = {
+    Stage.DRAFT: _("ideas under study"),
+    Stage.OPEN: _("vote open"),
+    Stage.BETWEEN: _("vote ended"),
+    Stage.CLOSED: _("vote ended"),
+    Stage.DECIDED: _("Delivery of projects"),
+}
+
+
 class Consultation(models.Model):
     """A consultation's method, rule and progress. Its title, text and territory are stored on `contribution`."""
 
@@ -73,6 +82,16 @@ class Consultation(models.Model):
     @property
     def is_over(self) -> bool:
         return self.stage in (Stage.CLOSED, Stage.DECIDED)
+
+    @property
+    def method_label(self) -> str:
+        return str(_("Participatory budget")) if self.ideas_until else self.get_method_display()
+
+    @property
+    def stage_label(self) -> str:
+        if self.ideas_until is None:
+            return self.get_stage_display()
+        return str(_("call for ideas") if self.accepts_ideas else BUDGET_STAGES[self.stage])
 
     @property
     def accepts_ideas(self) -> bool:

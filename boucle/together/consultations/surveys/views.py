@@ -43,14 +43,6 @@ def survey_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     return render(request, "consultations/surveys/public.html", context)
 
 
-@member_view("GET")
-def survey_list(request: MemberRequest, slug: str) -> HttpResponseBase:
-    """List a territory's field surveys."""
-    territory, _user = layout.get_coordinated_territory(request, slug)
-    context = {"place": territory, "surveys": queries.list_surveys(territory).prefetch_related("sites")}
-    return render(request, "consultations/surveys/list.html", context)
-
-
 @member_view("GET", "POST")
 def create_survey(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a field survey with its sites and grid."""

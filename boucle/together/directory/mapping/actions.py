@@ -6,6 +6,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.before.town.models import Person
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.actors.actions import consent, submission
@@ -16,10 +17,13 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.territories.models import Territory
+from boucle.together.directory.mapping import contacts
 
 
 @transaction.atomic
-def save_stakeholder(*, territory: Territory, user: User, pk: int | None = None, **values: Any) -> Stakeholder:
+def save_stakeholder(
+    *, territory: Territory, user: User, pk: int | None = None, contact: Person | None = None, **values: Any
+) -> Stakeholder:
     accounts_rules.check_coordinate(user, territory.pk)
     rows = Stakeholder.objects.filter(territory=territory)
     row = rows.select_for_update().get(pk=pk) if pk else Stakeholder(territory=territory)
@@ -35,6 +39,7 @@ def save_stakeholder(*, territory: Territory, user: User, pk: int | None = None,
             raise rules.NotAllowedError(_("%(name)s is already on this map.") % {"name": name})
     row.updated_on = clock.today()
     row.save()
+    contacts.link_contact(row, contact)
     return row
 
 

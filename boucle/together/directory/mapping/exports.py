@@ -8,7 +8,8 @@ from boucle.together.directory.mapping import queries
 
 def build_document(found: queries.ActorMap) -> Document:
     actors = [
-        (each.name, each.get_role_display(), each.phone, each.before, each.during, each.after) for each in found.actors
+        (each.name, each.get_role_display(), each.phone, each.before, each.during, each.after)
+        for each, _contact in found.rows
     ]
     links = [(each.source.name, each.get_type_display(), each.target.name) for each in found.relations]
     head = (_("Actor"), _("Type of actor"), _("Telephone"), *map(str, queries.PHASES.values()))

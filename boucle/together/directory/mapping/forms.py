@@ -30,8 +30,10 @@ class StakeholderForm(ModelForm):
         }
         widgets = {phase: textarea(2) for phase in ("before", "during", "after")}
 
-    def __init__(self, *args: Any, **options: Any) -> None:
+    def __init__(self, *args: Any, has_contact: bool = False, **options: Any) -> None:
         super().__init__(*args, **options)
+        if has_contact and not self.instance.phone and "phone" not in self.data:
+            del self.fields["phone"]
         if self.instance.has_recorded_consent:
             del self.fields["profile"]
         elif self.instance.is_listed:

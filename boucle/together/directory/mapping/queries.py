@@ -10,12 +10,14 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.before.town.models import Person
 from boucle.foundation.actors.enums import RelationType, RequestStatus, Role
 from boucle.foundation.actors.models import Relation, Stakeholder, Tie
 from boucle.foundation.core import text
 from boucle.foundation.figures.engine.arcs import ArcDiagram, Node
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.territories.models import Territory
+from boucle.together.directory.mapping import contacts
 from boucle.together.directory.queries.charts import MAX_DRAWN_ACTORS
 
 PHASES = {
@@ -36,6 +38,16 @@ class ActorMap:
     territory: Territory
     actors: list[Stakeholder]
     relations: list[Relation]  # those without a pk are ties confirmed in the directory
+    unmapped: list[Person]  # the town's contacts that have no role on the map yet
+
+    @property
+    def rows(self) -> list[tuple[Stakeholder, int | None]]:
+        """Each actor, then an unsaved one for each unmapped contact, with that contact's id."""
+        unsaved = [
+            (Stakeholder(name=contacts.format_name(each), phone=contacts.get_phone(each)), each.pk)
+            for each in self.unmapped
+        ]
+        return [*((actor, None) for actor in self.actors), *unsaved]
 
 
 @dataclass(frozen=True)
@@ -59,7 +71,13 @@ def load_map(territory: Territory) -> ActorMap:
         target = listed[tie.asked_id]
         if frozenset((source, target)) not in known:
             relations.append(Relation(source=source, target=target, type=RelationType.WORKS_WITH))
-    return ActorMap(territory, actors, sorted(relations, key=lambda each: text.fold(str(each))))
+    people = list(contacts.select_contacts(territory))
+    phones = {each.actor_id: contacts.get_phone(each) for each in people}
+    for actor in actors:
+        actor.phone = " / ".join(dict.fromkeys(filter(None, (phones.get(actor.pk), actor.phone))))  # in memory only
+    names = {text.fold(actor.name) for actor in actors}
+    unmapped = [each for each in people if not each.actor_id and text.fold(contacts.format_name(each)) not in names]
+    return ActorMap(territory, actors, sorted(relations, key=lambda each: text.fold(str(each))), unmapped)
 
 
 def list_coverage(found: ActorMap) -> list[tuple[str, list[tuple[int, bool]]]]:

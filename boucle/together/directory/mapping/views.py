@@ -11,10 +11,11 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.actors.models import Relation, Stakeholder
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
-from boucle.together.directory.mapping import actions, exports, forms, queries
+from boucle.together.directory.mapping import actions, contacts, exports, forms, queries
 from boucle.together.directory.views.base import enter_coordinated_territory
 
 PAGE_SIZE = 50
@@ -24,7 +25,7 @@ PAGE_SIZE = 50
 def actor_map(request: MemberRequest, slug: str) -> HttpResponse:
     """List a territory's mapped actors, with their role in each phase."""
     context = _build_context(enter_coordinated_territory(request, slug), "actors")
-    context["page"] = Paginator(context["found"].actors, PAGE_SIZE).get_page(request.GET.get("page"))
+    context["page"] = Paginator(context["found"].rows, PAGE_SIZE).get_page(request.GET.get("page"))
     return render(request, "directory/mapping/actors.html", context)
 
 
@@ -72,11 +73,16 @@ def edit_actor(request: MemberRequest, slug: str, number: int | None = None) -> 
     territory = enter_coordinated_territory(request, slug)
     row = None if number is None else get_object_or_404(queries.select_stakeholders(territory), pk=number)
     back = reverse("directory:map", args=[slug])
+    wanted = {"actor": row} if row else {"actor": None, "pk": parse_int(request.GET.get("contact"), None)}
+    contact = contacts.select_contacts(territory).filter(**wanted).first()
+    initial = {"role": request.GET.get("role"), "name": contact and contacts.format_name(contact)}
     return form_actions.form_page(
         request,
         forms.StakeholderForm,
-        form_options={"instance": row} if row else {"initial": {"role": request.GET.get("role")}},
-        save=lambda data: actions.save_stakeholder(territory=territory, user=request.user, pk=number, **data),
+        form_options={"instance": row, "initial": None if row else initial, "has_contact": bool(contact)},
+        save=lambda data: actions.save_stakeholder(
+            territory=territory, user=request.user, pk=number, contact=contact, **data
+        ),
         success=_("Actor saved."),
         next_url=back,
         template="directory/mapping/actor.html",

@@ -215,3 +215,6 @@ TABLE_FORMATS: dict[str, Format] = {
     **{code: FORMATS[code] for code in ("focus", "creative", "scenario", "debrief", "innovation", "free")},
 }
 ALL_FORMATS = FORMATS | TABLE_FORMATS
+
+# A debrief and a research session start from "Lessons". Released forms may still post these two formats.
+OFFERED_FORMATS = {code: each for code, each in FORMATS.items() if code not in ("research", "debrief")}

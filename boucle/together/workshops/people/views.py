@@ -14,7 +14,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.foundation.core import fast_select, page_cache
-from boucle.foundation.core.fields import EmailField, FlagField, IdField, LineField, TextField
+from boucle.foundation.core.fields import EmailField, FlagField, IdField, TextField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.core.shortcuts import build_shared_url
@@ -22,7 +22,6 @@ from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
-from boucle.foundation.situations.views import layout
 from boucle.together.workshops import rules
 from boucle.together.workshops.cards.actions import cards, marks
 from boucle.together.workshops.enums import AccessNeed, ConsentAnswer, Stage
@@ -35,24 +34,6 @@ from boucle.together.workshops.steps.board import load_board
 from boucle.together.workshops.tables import actions as tables_actions
 
 MAX_RESUME_ATTEMPTS = 200  # per hour and network, which a whole room may share
-UNKNOWN_CODE = gettext_lazy(
-    "No workshop has this code. Check its four characters (such as K7Q2) on the screen in the room."
-)
-
-
-class CodeForm(forms.Form):
-    code = LineField(
-        label=gettext_lazy("Workshop code"),
-        help_text=gettext_lazy("Four characters, such as K7Q2. No account is needed."),
-        error_messages={"required": UNKNOWN_CODE},
-        widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "characters", "spellcheck": "false"}),
-    )
-
-    def clean_code(self) -> str:
-        workshop = actions.find_workshop_by_code(self.cleaned_data["code"])
-        if workshop is None:
-            raise forms.ValidationError(UNKNOWN_CODE)
-        return workshop.code
 
 
 class CardCommandForm(ButtonForm):
@@ -102,21 +83,6 @@ class JoinForm(forms.Form):
         choices=AccessNeed.choices,
         widget=forms.CheckboxSelectMultiple,
         required=False,
-    )
-
-
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-def enter_code(request: HttpRequest) -> HttpResponseBase:
-    """Enter a workshop's code."""
-    return form_actions.form_page(
-        request,
-        CodeForm,
-        save=lambda data: data["code"],
-        next_url=lambda code: reverse("workshops:take_part", args=[code]),
-        title=_("Join a workshop"),
-        submit_label=_("Take part"),
-        base_template=layout.PUBLIC_LAYOUT,
     )
 
 

@@ -10,7 +10,7 @@ from django.utils.translation import pgettext_lazy
 from boucle.foundation.core.fields import DateTimeField, ImageField, LineField, TextField, textarea
 from boucle.foundation.situations.models import Situation
 from boucle.together.workshops.enums import TYPES_WITH_INPUTS, StepType
-from boucle.together.workshops.formats.presets import FORMATS
+from boucle.together.workshops.formats.presets import FORMATS, OFFERED_FORMATS
 from boucle.together.workshops.models import AXES, Step
 from boucle.together.workshops.steps.board import Board
 
@@ -91,7 +91,8 @@ class WorkshopForm(DetailsForm):
         return self.current_situation if self.cleaned_data["situation"] else None
 
     def format_choices(self) -> list[tuple[Any, Any]]:
-        return [(button, FORMATS[str(button.data["value"])]) for button in self["chain"]]
+        buttons = {button.data["value"]: button for button in self["chain"]}
+        return [(buttons[code], each) for code, each in OFFERED_FORMATS.items()]
 
 
 class StepForm(forms.Form):

@@ -9,8 +9,6 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.before.plans import queries as plans_queries
-from boucle.before.plans import rules as plans_rules
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import parse_int
@@ -18,28 +16,16 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.together.consultations.views.facilitate.layout import get_coordinated_territory
 from boucle.together.workshops import rules
-from boucle.together.workshops.enums import Stage
-from boucle.together.workshops.formats.presets import FORMATS, TABLE_FORMATS
+from boucle.together.workshops.formats.presets import OFFERED_FORMATS, TABLE_FORMATS
 from boucle.together.workshops.formats.step_kinds import STEP_KINDS
 from boucle.together.workshops.lab import news
-from boucle.together.workshops.models import Step, Workshop
+from boucle.together.workshops.models import Step
 from boucle.together.workshops.people import emails
 from boucle.together.workshops.steps import access, commands, facilitator_commands, forms
 from boucle.together.workshops.steps import context as steps_context
 from boucle.together.workshops.steps.actions import copying, editing
 from boucle.together.workshops.steps.actions import workshop as steps_workshop
 from boucle.together.workshops.steps.board import Board, load_board
-
-
-@member_view("GET")
-def workshop_list(request: MemberRequest, slug: str) -> HttpResponseBase:
-    """List a territory's workshops by stage for its coordinators."""
-    territory, _user = get_coordinated_territory(request, slug)
-    workshops = Workshop.objects.select_related("contribution").filter(contribution__territory=territory)[:200]
-    parts = [(stage.label, [item for item in workshops if item.stage == stage]) for stage in Stage]
-    plans = [each for each in plans_queries.list_territory_plans(territory) if plans_rules.can_read(each, request.user)]
-    context = {"place": territory, "parts": parts, "has_any": bool(workshops), "plans": plans}
-    return render(request, "workshops/steps/list.html", context)
 
 
 @member_view("GET", "POST")
@@ -114,7 +100,7 @@ def dashboard(request: MemberRequest, reference: str) -> HttpResponseBase:
             for code, kind in STEP_KINDS.items()
             if not (step and step.table and kind.type in editing.PLENARY_TYPES)
         },
-        "formats": FORMATS,
+        "formats": OFFERED_FORMATS,
         "table_formats": TABLE_FORMATS,
         "photo_form": forms.PhotoForm(),
     }

@@ -87,19 +87,6 @@ class LostLinkForm(forms.Form):
 
 
 @never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-def enter_code(request: HttpRequest) -> HttpResponseBase:
-    """Enter the access code printed on a letter."""
-    submitted = request.POST.get("code", "")
-    normalized = codes.normalize_code(submitted)
-    if normalized:
-        return redirect("consultations:take_part", codes.format_code(normalized))
-    message = _("A code has twelve letters and digits, such as 7K4P-92QX-M3TD.") if request.method == "POST" else ""
-    context = {"submitted_text": submitted[:40], "error_message": message}
-    return render(request, "consultations/enter_code.html", context, status=422 if message else 200)
-
-
-@never_cache
 @require_http_methods(["GET", "HEAD"])
 @base.participant_required
 def participant_home(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:

@@ -2,7 +2,7 @@
 
 from django.core.paginator import Paginator
 from django.http import HttpResponseBase
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -14,15 +14,6 @@ from boucle.together.consultations.ideas import actions, forms, queries
 from boucle.together.consultations.views.facilitate import layout
 
 PAGE_SIZE = 50
-
-
-@member_view("GET")
-def budget_list(request: MemberRequest, slug: str) -> HttpResponseBase:
-    """List a territory's participatory budgets."""
-    territory, _user = layout.get_coordinated_territory(request, slug)
-    return render(
-        request, "consultations/ideas/budgets.html", {"place": territory, "budgets": queries.list_budgets(territory)}
-    )
 
 
 @member_view("GET", "POST")

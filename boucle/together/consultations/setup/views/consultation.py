@@ -6,7 +6,6 @@ from uuid import uuid4
 from django import forms
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
@@ -20,7 +19,6 @@ from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access, Method
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.models.consultation import MIN_CELL_SIZE
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.setup import decision_rule
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 from boucle.together.consultations.views.facilitate import layout
@@ -193,22 +191,7 @@ class CreateConsultationForm(SettingsForm):
         return [(button, METHOD_DESCRIPTIONS[Method(str(button.data["value"]))]) for button in self["method"]]
 
 
-MAX_LISTED = 200
 MAX_REFERENCE_LENGTH = 20
-
-
-@member_view("GET")
-def consultation_list(request: MemberRequest, slug: str) -> HttpResponseBase:
-    """List a territory's draft, running and closed consultations for its coordinators."""
-    territory, _user = layout.get_coordinated_territory(request, slug)
-    public = list(lookups.list_public(territory)[:MAX_LISTED])
-    context = {
-        "place": territory,
-        "drafts": list(lookups.list_drafts(territory)[:MAX_LISTED]),
-        "running": [consultation for consultation in public if not consultation.is_over],
-        "over": [consultation for consultation in public if consultation.is_over],
-    }
-    return render(request, "consultations/facilitate/list.html", context)
 
 
 @member_view("GET", "POST")

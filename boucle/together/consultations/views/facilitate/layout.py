@@ -61,6 +61,14 @@ DELPHI_STEPS: tuple[tuple[Any, tuple[str, ...]], ...] = (
     (gettext_lazy("3. Analyse"), ("coding", "reasons", "synthesis")),
     (gettext_lazy("4. Decide"), ("decision",)),
 )
+BUDGET_STEPS: tuple[tuple[Any, tuple[str, ...]], ...] = (
+    (gettext_lazy("Progress"), ("facilitate",)),
+    (gettext_lazy("1. Ideas"), ("assessments",)),
+    (gettext_lazy("2. Projects"), ("items", "rule", "panel")),
+    (gettext_lazy("3. Vote"), ("rounds", "paper")),
+    (gettext_lazy("4. Delivery"), ("works", "decision")),
+)
+BUDGET_LABELS = {"items": gettext_lazy("Projects on the ballot"), "rounds": gettext_lazy("Voting period")}
 CODER_ROUTES = frozenset({"coding", "reasons"})  # open to coders who are not facilitators
 
 
@@ -133,15 +141,21 @@ def _list_tabs(request: HttpRequest, consultation: Consultation) -> list[Tab]:
         if consultation.method in methods and (is_facilitator or route in CODER_ROUTES) and applies.get(route, True)
     }
     current_url = max((url for url in urls.values() if request.path.startswith(url)), key=len, default="")
+    labels = BUDGET_LABELS if consultation.ideas_until else {}
     tabs = {
-        route: Tab(label, urls[route], urls[route] == current_url) for route, label, _methods in TABS if route in urls
+        route: Tab(labels.get(route, label), urls[route], urls[route] == current_url)
+        for route, label, _methods in TABS
+        if route in urls
     }
     if consultation.method == Method.DELPHI and is_facilitator:
-        return [_build_step(label, tuple(tabs[route] for route in routes)) for label, routes in DELPHI_STEPS]
+        return [_build_step(label, routes, tabs) for label, routes in DELPHI_STEPS]
+    if consultation.ideas_until and is_facilitator:
+        return [_build_step(label, routes, tabs) for label, routes in BUDGET_STEPS]
     return list(tabs.values())
 
 
-def _build_step(label: Any, parts: tuple[Tab, ...]) -> Tab:
+def _build_step(label: Any, routes: tuple[str, ...], tabs: dict[str, Tab]) -> Tab:
+    parts = tuple(tabs[route] for route in routes if route in tabs)
     return Tab(label, parts[0].url, any(part.is_current for part in parts), parts)
 
 

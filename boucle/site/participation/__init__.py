@@ -1,0 +1,1 @@
+"""The entrances that workshops, consultations, budgets, surveys and circles share."""
