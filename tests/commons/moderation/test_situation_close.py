@@ -16,6 +16,7 @@ from django.urls import reverse
 from boucle.commons.moderation.actions import close
 from boucle.commons.moderation.queries import situation as moderation_situation
 from boucle.commons.moderation.queries.situation import HandOver
+from boucle.commons.search.lists import pagination
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, rules
@@ -25,7 +26,7 @@ from boucle.foundation.situations.models import ArchiveRow, Situation
 from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.commons.moderation.conftest import SignedIn
-from tests.factories import accounts, contributions, situations
+from tests.factories import accounts, contributions, search, situations
 
 pytestmark = pytest.mark.django_db
 
@@ -89,6 +90,20 @@ def test_a_chosen_theme_stays_with_everything_below_it(made: Situation) -> None:
     assert stored.review_on == clock.today() + timedelta(days=180)
     assert (gone.state, gone.situation) == (State.ARCHIVED, done)
     assert (done.report["kept"], done.report["live"]) == (1, 2)
+
+
+def test_a_volunteer_is_not_counted_among_the_listings_kept(made: Situation) -> None:
+    listing, volunteer = published(made), published(made)
+    Contribution.objects.filter(pk=volunteer.pk).update(kind="offer")
+    assert closed(made, contribution_ids=frozenset({listing.pk, volunteer.pk})).report["kept"] == 1
+
+
+def test_the_list_counts_what_it_shows_before_the_worker_has_run(made: Situation) -> None:
+    kept, _archived = published(made), published(made)
+    search.work()
+    closed(made, contribution_ids=frozenset({kept.pk}))
+    listed = pagination.get_page(search.build_filter(kept.territory))
+    assert (listed.total, listed.shown_total, len(listed.rows)) == (2, 1, 1)
 
 
 def test_a_chosen_fiche_stays_alone(made: Situation) -> None:

@@ -129,3 +129,19 @@ def test_a_verdict_costs_a_participant_no_query(client: Client) -> None:
     with CaptureQueriesContext(connection) as after:
         assert "« Cher »" in read(room.ana, url)
     assert len(after) <= allowed
+
+
+def test_the_room_sees_who_carries_a_project_and_the_facilitator_is_led_to_confirm_it(client: Client) -> None:
+    room = University(client)
+    refused, adopted = room.write(7, "Guichet\nCollecte")
+    Card.objects.filter(pk=adopted.pk).update(project={"carrier": "CCAS", "due_on": "2027-06-01"})
+    workshops.step_under_way(room.made, room.user, room.consent.number)
+    for page in (read(room.ana, room.home), read(client, f"{room.home}screen/?step={room.summary.number}")):
+        assert "CCAS · " in page and "juin" in page
+    room.vote({refused.pk: -1, adopted.pk: 1})
+    reference = room.made.contribution.reference
+    lead = reverse("workshops:lead", args=[reference])
+    urls = [reverse("workshops:project", args=[reference, card.pk]) for card in (refused, adopted)]
+    assert [url in read(client, lead) for url in urls] == [False, True]
+    client.post(urls[1], SHEET)
+    assert urls[1] not in read(client, lead)

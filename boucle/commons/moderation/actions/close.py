@@ -45,18 +45,12 @@ def close_situation(*, situation: Situation, by: User, hand_over: HandOver | Non
     if locked.is_closed:
         return locked
     chosen = hand_over or HandOver()
-    handed_over = (
-        moderation_situation.select_affected_by_closing(locked).filter(
-            moderation_situation.match_handed_over(locked, chosen)
-        )
-        if moderation_situation.can_hand_over(locked)
-        else None
-    )
+    can_hand_over = moderation_situation.can_hand_over(locked)
     report = moderation_situation.build_report(locked) | {
-        "kept": handed_over.count() if handed_over is not None else 0,
+        "kept": moderation_situation.preview_closing(locked, chosen).handed_over,
         "live": moderation_situation.count_remaining(locked),
-        "kept_themes": sorted(chosen.theme_ids) if handed_over is not None else [],
-        "kept_fiches": sorted(chosen.contribution_ids) if handed_over is not None else [],
+        "kept_themes": sorted(chosen.theme_ids) if can_hand_over else [],
+        "kept_fiches": sorted(chosen.contribution_ids) if can_hand_over else [],
         "phase": locked.phase,
         # Set if the situation was closed again while the worker was still restoring its fiches.
         "archived_since": locked.report.get("archived_since"),

@@ -39,6 +39,11 @@ class ListPage:
         """The page's rows that are still public. They are loaded on first use, because exports do not need them."""
         return projection.get_projection(self.filter.kind).rows(self.ids, self.filter.point)
 
+    @property
+    def shown_total(self) -> int:
+        """The total without this page's rows that are no longer public: the worker may not have unindexed them yet."""
+        return self.total if self.is_more else self.total - len(self.ids) + len(self.rows)
+
 
 @dataclass(frozen=True)
 class RowBatch:

@@ -122,7 +122,7 @@ def get_origin_labels(search_filter: filters.Filter) -> OriginLabels | None:
 def count_unmapped(page: pagination.ListPage, map_drawing: static_map.StaticMap) -> int:
     """Count the search results that have no point on the map. Return 0 if the total number of results is not known."""
     on_map = len(map_drawing.pins) + sum(group.count for group in map_drawing.groups)
-    return 0 if page.is_more else max(0, page.total - on_map)
+    return 0 if page.is_more else max(0, page.shown_total - on_map)
 
 
 def get_sort_label(search_filter: filters.Filter) -> str:

@@ -1,6 +1,6 @@
 """Workshop models. A Workshop has Steps, in which Participants write Cards and vote on them with Marks."""
 
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 
 from django.conf import settings
 from django.db import models
@@ -8,7 +8,7 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.tasks.models import Task
 from boucle.together.consultations.engine import decision
@@ -342,6 +342,13 @@ class Card(models.Model):
         0.
         """
         return f"{self.subject_id or self.worksheet or 0}-{self.lane}"
+
+    @property
+    def terms(self) -> str:
+        """Who carries a project and by when, as its sheet says. Empty for other cards."""
+        due_on = self.project.get("due_on")
+        deadline = formatting.format_date(date.fromisoformat(due_on)) if due_on else ""
+        return " · ".join(filter(None, [self.project.get("carrier"), deadline]))
 
     @property
     def byline(self) -> str:

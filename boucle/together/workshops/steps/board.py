@@ -208,6 +208,11 @@ class Board:
         rows = [tally for step in votes if table_id in (None, step.table_id) for tally in self.count(step).tallies]
         return [mark for tally in rows for mark in tally.objections if mark.lacks_reason]
 
+    def list_unconfirmed_projects(self) -> list[Card]:
+        """Return the projects that the room adopted, and that have no task yet."""
+        sheets = (card for card in self.cards.values() if card.step.type == StepType.PROJECT and not card.task_id)
+        return [card for card in sheets if card.pk in self.verdicts and self.verdicts[card.pk].is_adopted]
+
     def list_electors(self, step: Step) -> set[int]:
         """Return the ids of those asked: whoever is present, or was at the close, and whoever has answered."""
         if step.is_legacy_vote:

@@ -74,6 +74,7 @@ def build_dashboard_context(board: Board, step: Step) -> dict[str, Any]:
         "takes_paper": step.type in TYPES_WITH_OWN_CARDS and board.workshop.ended_at is None,
         "takes_themes": step.type in TYPES_WITH_THEMES and board.workshop.ended_at is None,
         "topic_warnings": topics.list_warnings(board) + futures.list_warnings(board) if board.workshop.is_open else [],
+        "unconfirmed": board.list_unconfirmed_projects(),
         "open_ties": [
             one for one in context["steps"] if one != step and one.closed_at and board.count(one).has_open_tie
         ],
