@@ -1,4 +1,4 @@
-"""The town's contacts on its map of actors. A number is kept on the contact, and the map reads it there."""
+"""The town's contacts on its map of actors. The map reads a service's number there, and never a holder's own."""
 
 from django.db.models import QuerySet
 
@@ -12,15 +12,11 @@ MAX_PHONE_LENGTH = 30  # of `Person.public_phone`; several numbers stay on the a
 
 
 def select_contacts(territory: Territory) -> QuerySet[Person]:
-    return select_records(Person, territory).filter(stands_in_for=None).select_related("contact")
+    return select_records(Person, territory).filter(stands_in_for=None)
 
 
 def format_name(person: Person) -> str:
     return ", ".join(dict.fromkeys(filter(None, (person.function, person.organisation))))[:120]
-
-
-def get_phone(person: Person) -> str:
-    return person.public_phone or (person.contact.phone if person.contact else "")
 
 
 def link_contact(actor: Stakeholder, person: Person | None) -> None:

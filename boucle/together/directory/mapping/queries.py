@@ -44,8 +44,7 @@ class ActorMap:
     def rows(self) -> list[tuple[Stakeholder, int | None]]:
         """Each actor, then an unsaved one for each unmapped contact, with that contact's id."""
         unsaved = [
-            (Stakeholder(name=contacts.format_name(each), phone=contacts.get_phone(each)), each.pk)
-            for each in self.unmapped
+            (Stakeholder(name=contacts.format_name(each), phone=each.public_phone), each.pk) for each in self.unmapped
         ]
         return [*((actor, None) for actor in self.actors), *unsaved]
 
@@ -72,7 +71,7 @@ def load_map(territory: Territory) -> ActorMap:
         if frozenset((source, target)) not in known:
             relations.append(Relation(source=source, target=target, type=RelationType.WORKS_WITH))
     people = list(contacts.select_contacts(territory))
-    phones = {each.actor_id: contacts.get_phone(each) for each in people}
+    phones = {each.actor_id: each.public_phone for each in people}
     for actor in actors:
         actor.phone = " / ".join(dict.fromkeys(filter(None, (phones.get(actor.pk), actor.phone))))  # in memory only
     names = {text.fold(actor.name) for actor in actors}
