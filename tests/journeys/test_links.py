@@ -73,7 +73,7 @@ def plan_manager() -> Reader:
 def facilitator() -> Reader:
     """The coordinator's walk through the pages of consultations and workshops."""
     slug = villeurbanne.get_town().slug
-    return coordinator()[0], [reverse(f"consultations:{name}", args=[slug]) for name in ("prepared", "list")]
+    return coordinator()[0], [reverse(name, args=[slug]) for name in ("site:participation", "consultations:list")]
 
 
 def french_plan() -> Reader:
