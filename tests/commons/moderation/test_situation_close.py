@@ -106,6 +106,13 @@ def test_the_list_counts_what_it_shows_before_the_worker_has_run(made: Situation
     assert (listed.total, listed.shown_total, len(listed.rows)) == (2, 1, 1)
 
 
+def test_the_dashboard_says_that_it_leaves_out_the_listings_kept(made: Situation, client: Client) -> None:
+    closed(made, contribution_ids=frozenset({published(made).pk}))
+    client.force_login(accounts.coordinator(made.territory))
+    html = client.get(reverse("moderation:dashboard", args=[made.territory.slug]), {"situation": made.slug}).text
+    assert f'<a href="{page(made)}">Voir les chiffres à la clôture' in html
+
+
 def test_a_chosen_fiche_stays_alone(made: Situation) -> None:
     stored, gone = published(made), published(made)
     closed(made, contribution_ids=frozenset({stored.pk}))

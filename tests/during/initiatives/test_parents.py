@@ -56,3 +56,10 @@ def test_a_tip_has_its_authors_ages_and_goes_to_the_childrens_referent(lyon, cli
     client.post(url, initiatives.build_form_data(title="Ombres", theme=blank["theme"], audiences=blank["audiences"]))
     tip = Contribution.objects.get(title="Ombres")
     assert (tip.asked_theme, tip.initiative.audiences & 512) == (children, 512)
+
+
+def test_a_parent_who_uses_another_word_is_offered_what_suits_the_age(lyon, client):
+    url = f"/t/{lyon.slug}/list/"
+    (wider,) = client.get(f"{url}?public=ages_0_2&q=nounou").context["suggestions"]
+    assert wider.label == "Sans les mots-clés (3)"
+    assert len(client.get(url + wider.url).context["rows"]) == 3

@@ -113,7 +113,7 @@ def test_a_warning_stays_until_it_is_delivered(place: Territory, staff: Client) 
         and mutual_aid_factories.items("callback")[0].is_urgent
     )
     assert "Ne faites pas entrer ce bénévole" in read(Client(), f"/neighbours/need/{secret}/")
-    assert "a eu le prénom, l’adresse" in read(staff, f"/t/{place.slug}/neighbours/board/callbacks/")
+    assert "a eu le nom, l’adresse" in read(staff, f"/t/{place.slug}/neighbours/board/callbacks/")
     press(staff, need, "met")
     assert list_pending(need) == [Event.PAUSED, Event.ENDED]
     press(staff, need, "called", notification=need.notifications.get(event=Event.PAUSED, is_for_helper=False).pk)
@@ -195,3 +195,15 @@ def test_a_withheld_emergency_reaches_staff(place: Territory) -> None:
     data = {"match": match.pk, "do": "write", "text": "Ma fille de 4 ans est inconsciente et ne respire plus"}
     page = Client().post(f"/neighbours/need/{secret}/match/", data).content.decode()
     assert "112" in page and mutual_aid_factories.items("need")[0].is_urgent and Note.objects.get().is_withheld
+
+
+def test_a_requester_is_told_that_the_name_she_gave_is_shared_whole(place: Territory, client: Client) -> None:
+    need, hers = mutual_aid_factories.need(place)
+    need.contribution.contacts.update(name="Odette Lambert")
+    offer, his = mutual_aid_factories.offer(place)
+    match = workflow.propose_match(need=need, offer=offer, user=None)
+    match = workflow.answer_match(match=match, is_helper=True, agrees=True)
+    assert "verra le nom que vous avez donné" in read(client, f"/neighbours/need/{hers}/")
+    assert "Lambert" not in read(client, f"/neighbours/offer/{his}/")
+    workflow.answer_match(match=match, is_helper=False, agrees=True)
+    assert "Odette Lambert" in read(client, f"/neighbours/offer/{his}/")

@@ -191,6 +191,8 @@ def list_sort_choices(search_filter: filters.Filter) -> list[Choice]:
 def list_suggestions(search_filter: filters.Filter) -> list[Suggestion]:
     """Suggest wider searches after one that found nothing: a larger distance, then the search without each filter."""
     suggestions = [_suggest_wider_distance(search_filter)] if search_filter.distance else []
+    if search_filter.q and search_filter.audience:  # the author may have used other words
+        suggestions.append(_suggest_without_words(search_filter))
     if search_filter.is_open_now:
         suggestions.append(_suggest_without_filter(search_filter, {"ouvert": ""}, _("Remove “open now”")))
     if search_filter.audience:
@@ -213,6 +215,12 @@ def _suggest_wider_distance(search_filter: filters.Filter) -> Suggestion | None:
                 label % {"distance": distance, "number": number}, search_filter.to_query(distance=distance)
             )
     return None
+
+
+def _suggest_without_words(search_filter: filters.Filter) -> Suggestion | None:
+    number = pagination.count_rows(search_filter.changed(q="", after=None))
+    label = _("Without the keywords")
+    return Suggestion(f"{label} ({number})", search_filter.to_query(q="", tri="")) if number else None
 
 
 def _suggest_without_filter(search_filter: filters.Filter, without: dict[str, str], label: str) -> Suggestion | None:
