@@ -172,7 +172,8 @@ def test_its_coordinator_reads_every_page(plan: Plan) -> None:
         *(reverse(f"plans:{name}", args=[today.pk]) for name in ("board", "conduct")),
     ]
     for address in (*list_public_urls(plan), *work):
-        plan_pages_factories.page(client, address)
+        is_simulation = address.startswith("/dominos/")  # staff are sent to their own version
+        assert client.get(address, follow=is_simulation).status_code == 200, address
 
 
 def test_the_manager_ticks_a_task_of_the_open_board(plan: Plan) -> None:

@@ -31,7 +31,7 @@ def test_neighbours_of_a_building_ask_and_answer_among_themselves(place: Territo
     assert odile.get(f"{address}poster.pdf").content.startswith(b"%PDF")
     assert Client().get(f"{address}poster.pdf").status_code == 404
     wrong = sami.post("/circle/", {"code": "ZZZZZZ"})
-    assert wrong.status_code == 422 and "Aucun cercle n’a ce code" in wrong.content.decode().replace("\xa0", " ")
+    assert wrong.status_code == 422 and "Ce code n’ouvre rien" in wrong.content.decode().replace("\xa0", " ")
     assert sami.post("/circle/", {"code": f" {circle.code.lower()}"}).url == address  # type: ignore[attr-defined]  # a redirection
     fill(sami, address, nickname="Sami, rez-de-chaussée")
     odile.post(f"{address}write/", {"text": "Qui a une échelle ?"})

@@ -39,8 +39,22 @@ def save_stakeholder(
             raise rules.NotAllowedError(_("%(name)s is already on this map.") % {"name": name})
     row.updated_on = clock.today()
     row.save()
-    contacts.link_contact(row, contact)
+    _link_contact(row, contact)
     return row
+
+
+def _link_contact(actor: Stakeholder, person: Person | None) -> None:
+    """Link an actor to `person`, or to the contact of that name. An organisation that has none becomes one."""
+    if actor.contacts.exists():
+        return
+    unlinked = contacts.select_contacts(actor.territory).filter(actor=None)
+    person = person or next((each for each in unlinked if contacts.is_namesake(actor, each)), None)
+    if person:
+        unlinked.filter(pk=person.pk).update(actor=actor)
+    elif not actor.is_person:
+        phone = actor.phone if len(actor.phone) <= contacts.MAX_PHONE_LENGTH else ""
+        Person.objects.create(town=actor.territory, function=actor.name, public_phone=phone, actor=actor)
+        Stakeholder.objects.filter(pk=actor.pk, phone=phone).update(phone="")
 
 
 def delete_entry(*, row: Stakeholder | Relation, user: User) -> None:
