@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from boucle.after.lessons.models import Change
-from boucle.before.dominos.models import Schedule
+from boucle.before.dominos.power_cut.queries import select_power_cuts
 from boucle.demo import roles
 from boucle.foundation.situations.models import Situation
 from boucle.together.consultations.enums import Method, Stage
@@ -36,9 +36,8 @@ def _find_plan(flood: Situation) -> str:
     return _reverse("plans:plan", changes.values_list("section__section__plan__slug").first())
 
 
-def _find_simulation(flood: Situation) -> str:
-    schedules = Schedule.objects.filter(inventory__territory=flood.territory)
-    return _reverse("dominos:run", schedules.order_by("pk").values_list("inventory__slug", "slug").first())
+def _find_power_cut(flood: Situation) -> str:
+    return _reverse("dominos:power_cut", select_power_cuts(flood.territory).values_list("plan__slug").first())
 
 
 def _find_lesson(flood: Situation) -> str:
@@ -66,7 +65,7 @@ STOPS = {
         _find_plan,
     ),
     "3": Stop(
-        _("Anticipate"), _("See what stops without electricity, hour by hour."), "zap-off", "resident", _find_simulation
+        _("Anticipate"), _("See what stops without electricity, hour by hour."), "zap-off", "mayor", _find_power_cut
     ),
     "4": Stop(
         _("Live through the crisis"),

@@ -139,3 +139,9 @@ def test_no_demo_account_is_an_administrator(visitor: Client) -> None:
     User.objects.filter(email=context.MAYOR.email).update(is_staff=True)
     assert try_role(visitor, "mayor").status_code == 404
     assert "_auth_user_id" not in visitor.session
+
+
+def test_the_tour_shows_the_towns_one_power_cut_result(visitor: Client) -> None:
+    try_role(visitor, "mayor")
+    page = visitor.get(tour.find_stop_url("3", roles.find_flood()))
+    assert page.context["result"].lost and page.context["gaps"] and page.context["inventories"]

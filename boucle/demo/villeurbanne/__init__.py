@@ -23,6 +23,7 @@ def seed_preparation() -> None:
     town = context.get_town()
     mayor = context.MAYOR.get_user()
     scenario = plan.seed_plan(town, mayor)
+    outage.seed_power_cut(scenario.plan, mayor)
     outage.seed_dominos(town, mayor)
     exercise = plan.seed_past_exercise(scenario, mayor)
     lessons.seed_lessons(context.load_data("learning"), event=exercise, plan=scenario.plan, users=(mayor, mayor))

@@ -1,9 +1,11 @@
-"""Seed Villeurbanne's domino effects: what stops when the flood cuts one district's power."""
+"""Seed Villeurbanne's power cut test, and the detailed inventory of one district."""
 
 from boucle.before.dominos.files import actions as files_actions
 from boucle.before.dominos.files import parser
 from boucle.before.dominos.inventory import actions as inventory_actions
+from boucle.before.dominos.power_cut import actions as power_cut_actions
 from boucle.before.dominos.schedules import actions as schedules_actions
+from boucle.before.plans.models import Plan
 from boucle.demo import dominos
 from boucle.demo.villeurbanne.context import DATA_DIR
 from boucle.foundation.accounts.models import User
@@ -18,6 +20,12 @@ MEASURES = (
     dominos.DemoMeasure("Réserve de carburant à l’EHPAD", 900, "une semaine", "h-parc", "f-nord", 8),
     dominos.DemoMeasure("Onze batteries prêtées par la pharmacie", 3_300, "trois semaines", "d-nord", "f-nord", 6),
 )
+
+ANSWERS = {"duration": 24 * 60, "water": "tower", "water_reserve": None, "radio": "no", "devices": 11}
+
+
+def seed_power_cut(plan: Plan, mayor: User) -> None:
+    power_cut_actions.save_answers(plan=plan, user=mayor, answers=ANSWERS)
 
 
 def seed_dominos(town: Territory, mayor: User) -> None:
