@@ -294,6 +294,7 @@ BOUCLE = {
     # Nightly backup directory; empty disables backups.
     "UNCHECKED_SINCE": "",  # stored by a restore
     "RESTORED_TO": "",  # likewise
+    "LOST_PERIOD": "",  # likewise
     "BACKUP_DIR": ""
     if environment.get_bool("BOUCLE_DEMO")
     else environment.get_str("BOUCLE_COPIES", str(DATA / "copies")),

@@ -18,7 +18,8 @@ from django.utils.functional import SimpleLazyObject
 
 from boucle.during.crisis.alerts import banner
 from boucle.during.crisis.workspace.menu import build_workspace
-from boucle.foundation.core import clock
+from boucle.during.mutual_aid.policy.queries import find_help_phone
+from boucle.foundation.core import clock, restores
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -49,6 +50,8 @@ def layout(request: HttpRequest) -> dict[str, Any]:
         "emergency": territory.country.lower() if territory else SimpleLazyObject(lambda: _guess_country(request)),
         "other_languages": SimpleLazyObject(lambda: _list_other_languages(request)),
         "my_space_url": reverse("accounts:account"),
+        "restored_to": restores.get_restored_to(),
+        "help_phone": lambda: find_help_phone(home) if home else "",
         "page_date": clock.now(),
         "workspace": SimpleLazyObject(lambda: build_workspace(request)),
         "staff_menu": SimpleLazyObject(lambda: staff_menu.build_staff_menu(request)),

@@ -144,4 +144,4 @@ def test_no_demo_account_is_an_administrator(visitor: Client) -> None:
 def test_the_tour_shows_the_towns_one_power_cut_result(visitor: Client) -> None:
     try_role(visitor, "mayor")
     page = visitor.get(tour.find_stop_url("3", roles.find_flood()))
-    assert page.context["result"].lost and page.context["gaps"] and page.context["inventories"]
+    assert page.context["result"].holding and page.context["gaps"] and page.context["inventories"]

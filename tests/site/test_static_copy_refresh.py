@@ -6,7 +6,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from boucle.foundation.core import clock
-from boucle.foundation.server.actions import static_files
+from boucle.foundation.server.actions import restores, static_files
 from boucle.foundation.server.queries.static_copy import diagnose_static_copy
 from boucle.foundation.territories import actions as territories_actions
 from boucle.site.static_copy import exports, folder, jobs, queries
@@ -87,3 +87,18 @@ def test_the_next_run_follows_a_change_a_failure_or_the_period(monkeypatch, comm
         refresher.poll(fingerprint, now)
     refresher.process.wait()
     assert refresher.started_at == next_at
+
+
+def test_the_copy_is_kept_until_a_restore_is_confirmed(crew, root, monkeypatch):
+    refresher = jobs.Refresher((), period=600, rest_factor=3)
+    monkeypatch.setattr(jobs, "COMMAND", ("true",))
+    monkeypatch.setattr(jobs, "REFRESHERS", [refresher])
+    jobs.refresh_if_due()
+    restores.mark_restored(made_at=clock.now())
+    jobs.refresh_if_due()
+    assert refresher.process is None
+    with pytest.raises(CommandError, match="conservée"):
+        call_command("export", "refresh", "--alerts")
+    restores.confirm_restore()
+    jobs.refresh_if_due()
+    assert refresher.process.wait() == 0

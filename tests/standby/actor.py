@@ -45,6 +45,7 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.personal_data.actions import columns
+from boucle.foundation.server.actions import sequences
 from boucle.foundation.server.backups import dump, restore
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
@@ -53,7 +54,6 @@ from boucle.foundation.tasks import actions as tasks
 from boucle.foundation.tasks.models import Task
 from boucle.standby.journals import changes, comparison
 from boucle.standby.journals.actions import conflicts, receive
-from boucle.standby.journals.actions import rows as merged_rows
 from boucle.standby.laptop import state
 from boucle.standby.models import Conflict, StandbyError
 from boucle.standby.pairing import actions as pairing
@@ -114,7 +114,7 @@ class Actor:
         return columns.blank(apps.get_model(label).objects.filter(**filters))
 
     def set_next_id(self, label, pk):
-        merged_rows.advance_sequence(apps.get_model(label), at_least=pk - 1)
+        sequences.advance_sequence(apps.get_model(label), at_least=pk - 1)
 
     def back_up(self):
         dump.create_backup(target=Path(settings.DATA) / "nightly.tar.gz")

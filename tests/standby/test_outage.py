@@ -178,6 +178,8 @@ def check_lost_server(town):
     outdated = town.download()
     town.press("resume")
     town.lose_server()
+    notice = ("select", "running.StoredSetting", "name", {"name": "restored_to"})
+    assert site.call(*notice)
     assert site.call("delete", "lifecycle.Contact", {"pk": erased[1]})
     town.operate(site, "open_shelter")
     assert "was restored from a backup. Nothing was changed" in town.upload(outdated)
@@ -187,6 +189,7 @@ def check_lost_server(town):
     assert "does not follow" in town.upload(outdated)
     assert town.list_violations() == []
     assert site.call(*shelter) == expected
+    assert not site.call(*notice), "the refill clears it"
     assert site.call("select", "accounts.User", "name", {"pk": member}) == ["Renfort"]
     assert site.call("select", "accounts.User", "password", {"name": "Mayor"}) == ["a hash that stays at home"]
     assert site.call("select", "lifecycle.Contact", "name", {"pk__in": erased}) == []

@@ -4,6 +4,7 @@ from boucle.before.dominos.files import actions as files_actions
 from boucle.before.dominos.files import parser
 from boucle.before.dominos.inventory import actions as inventory_actions
 from boucle.before.dominos.power_cut import actions as power_cut_actions
+from boucle.before.dominos.power_cut import draft
 from boucle.before.dominos.schedules import actions as schedules_actions
 from boucle.before.plans.models import Plan
 from boucle.demo import dominos
@@ -22,10 +23,20 @@ MEASURES = (
 )
 
 ANSWERS = {"duration": 24 * 60, "water": "tower", "water_reserve": None, "radio": "no", "devices": 11}
+GENERATOR_HOURS = {
+    "Poste de commandement communal": "48",
+    "EHPAD du Parc (fictif)": "4",
+    "Gymnase des Tilleuls (fictif)": "0",
+}
 
 
 def seed_power_cut(plan: Plan, mayor: User) -> None:
-    power_cut_actions.save_answers(plan=plan, user=mayor, answers=ANSWERS)
+    generators = {
+        f"generator_{site.code}": GENERATOR_HOURS[site.name]
+        for site in draft.list_sites(plan)
+        if site.name in GENERATOR_HOURS
+    }
+    power_cut_actions.save_answers(plan=plan, user=mayor, answers=ANSWERS | generators)
 
 
 def seed_dominos(town: Territory, mayor: User) -> None:

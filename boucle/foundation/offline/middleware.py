@@ -12,7 +12,7 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBadRequest, HttpR
 from django.urls import reverse
 from django.utils.cache import add_never_cache_headers
 
-from boucle.foundation.core import attachments, clock, django_internals, images
+from boucle.foundation.core import attachments, clock, django_internals, images, restores
 from boucle.foundation.offline import actions, queries
 
 GetResponse = Callable[[HttpRequest], HttpResponseBase]
@@ -65,6 +65,8 @@ def _handle_submission(request: HttpRequest, get_response: GetResponse) -> HttpR
         return result
 
     result, is_repeat = actions.apply_once(key=key, apply=apply)
+    if result["status"] in restores.UNKNOWN_RECORD_STATUSES and restores.get_restored_to():
+        result = {"status": 503, "awaitsRefill": True}  # the standby laptop may bring its record back
     response = HttpResponse()
     if not is_repeat:
         response.cookies = responses[0].cookies

@@ -8,14 +8,17 @@ from django.core.exceptions import PermissionDenied
 from django.db import DatabaseError
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.shortcuts import clean_next_url
+from boucle.foundation.server import rules
 from boucle.foundation.server.actions import mail_check
-from boucle.foundation.server.actions.settings import confirm_restore
+from boucle.foundation.server.actions.restores import confirm_restore
 from boucle.foundation.server.backups import state
 from boucle.foundation.server.queries import diagnostics, mail_server, outages
 from boucle.foundation.server.queries import health as server_health
@@ -63,9 +66,8 @@ def metrics(request: HttpRequest) -> HttpResponse:
 def status_page(request: MemberRequest) -> HttpResponse:
     """Show coordinators the findings of `boucle doctor`; POST sends them a test email."""
     user = request.user
-    if "restore_checked" in request.POST and user.is_staff:
-        confirm_restore()
-        return redirect("moderation:queue")
+    if "restore_checked" in request.POST:
+        return _confirm_restore(request)
     if not accounts_queries.list_coordinated_territories(user).exists():
         raise PermissionDenied(_("This page is for coordinators only."))
     if request.method == "POST":
@@ -80,3 +82,10 @@ def status_page(request: MemberRequest) -> HttpResponse:
         "fine": [finding for finding in findings if finding.level == "ok"],
     }
     return render(request, "server/state.html", context)
+
+
+def _confirm_restore(request: MemberRequest) -> HttpResponse:
+    if not rules.can_confirm_restore(request.user):
+        raise PermissionDenied(_("Then ask the site’s administrator to confirm it."))
+    confirm_restore()
+    return redirect(clean_next_url(request, request.POST.get("next", ""), reverse("moderation:queue")))

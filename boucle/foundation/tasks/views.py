@@ -8,7 +8,7 @@ from uuid import UUID
 from django.contrib import messages
 from django.db import transaction
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -18,7 +18,7 @@ from django.views.decorators.http import require_http_methods
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import attachments, clock, page_cache
+from boucle.foundation.core import attachments, clock, page_cache, restores
 from boucle.foundation.core.shortcuts import clean_next_url, or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact
@@ -148,6 +148,8 @@ def answer_task(request: HttpRequest, tasks: QuerySet[Task], contact: Contact | 
     """Start, finish or decline one of `tasks` through a private link: a contact's, or a team's if `contact` is None."""
     command = CommandForm.parse(request)
     task = tasks.filter(pk=command["task"]).first()
+    if task is None and restores.get_restored_to():
+        raise Http404  # so that the phone keeps the answer
     action = command["do"]
     note = command["evidence"]
     target = TaskStatus.DONE if action == "finish" else TaskStatus.UNDER_WAY

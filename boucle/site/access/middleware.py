@@ -10,13 +10,15 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts.enums import Access
 from boucle.foundation.accounts.rules import DENIED_MESSAGES
 from boucle.foundation.accounts.views import administrator, current_user
-from boucle.foundation.core import viewer
+from boucle.foundation.core import restores, viewer
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.site.access import routes, rules
 from boucle.site.views import errors
 
 # Scripts call these, and expect the view's own 401.
 ANSWER_SIGNED_OUT = {"crisis:sync_entries", "crisis:reader"}
+# Their links sign a member in, and their own pages say how to get another.
+SIGN_IN_NAMESPACES = {"accounts", "standby"}
 
 
 class AccessMiddleware:
@@ -26,6 +28,8 @@ class AccessMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
         with viewer.render_for(request):
             response = self.get_response(request)
+            if _is_dead_link(request, response) and (period := restores.get_lost_period()):
+                response = errors.lost_link(request, period, response.status_code)
         if provider := getattr(request, "photo_provider", None):
             vars(response)["_csp_update"] = {"img-src": [f"https://{provider.host}"]}  # read by django-csp
         return response
@@ -55,3 +59,11 @@ class AccessMiddleware:
         """A button on an outdated page is no server error, even if its view did not expect the refusal."""
         is_refusal = isinstance(error, NotAllowedError) and request.method == "POST"
         return errors.refused(request, error) if is_refusal else None
+
+
+def _is_dead_link(request: HttpRequest, response: HttpResponseBase) -> bool:
+    match = request.resolver_match
+    if match is None or response.status_code not in restores.UNKNOWN_RECORD_STATUSES:
+        return False
+    is_page = response.get("Content-Type", "").startswith("text/html")
+    return is_page and routes.find_access(match) == Access.LINK and match.namespace not in SIGN_IN_NAMESPACES

@@ -10,6 +10,7 @@ import time
 from dataclasses import dataclass
 from math import inf
 
+from boucle.foundation.server.queries import static_copy
 from boucle.site.static_copy import queries
 
 logger = logging.getLogger("boucle.work")
@@ -41,6 +42,14 @@ class Refresher:
             self.fingerprint = fingerprint
             self.started_at = now
 
+    def suspend(self) -> None:
+        """End any run under way. The next poll starts one."""
+        if self.process is not None:
+            self.process.kill()
+            self.process.wait()
+            self.process = None
+        self.due_at = 0
+
     def _watch(self, process: subprocess.Popen[bytes], now: float) -> None:
         duration = now - self.started_at
         if process.poll() is None:
@@ -60,6 +69,10 @@ REFRESHERS = (Refresher(("--alerts",), period=inf, rest_factor=0), Refresher((),
 
 
 def refresh_if_due() -> None:
+    if static_copy.is_kept():
+        for refresher in REFRESHERS:
+            refresher.suspend()
+        return
     fingerprint = queries.compute_alerts_fingerprint()
     for refresher in REFRESHERS:
         refresher.poll(fingerprint, time.monotonic())

@@ -11,7 +11,7 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.template import loader
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, page_cache, restores
 from boucle.foundation.core.shortcuts import clean_next_url
 
 API_PREFIX = "/api/"
@@ -54,6 +54,13 @@ def refused(request: HttpRequest, exception: Exception) -> HttpResponse:
 
 def not_found(request: HttpRequest, exception: Exception) -> HttpResponse:
     return _render_error(request, 404)
+
+
+def lost_link(request: HttpRequest, period: restores.Period, status: int) -> HttpResponse:
+    """While the record may still come back, a page answers 503: a phone then keeps its saved copy."""
+    if restores.get_restored_to() and request.method != "POST":
+        status = HTTPStatus.SERVICE_UNAVAILABLE
+    return page_cache.mark_private(render(request, "site/errors/lost_link.html", {"period": period}, status=status))
 
 
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:

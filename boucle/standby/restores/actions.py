@@ -1,6 +1,5 @@
 """Create and delete restore points."""
 
-import secrets
 import zlib
 from datetime import datetime, timedelta
 
@@ -10,29 +9,22 @@ from boucle.foundation.core import clock, ids
 from boucle.standby.copies import queries as copies_queries
 from boucle.standby.copies import tables
 from boucle.standby.journals import policies
-from boucle.standby.journals.actions import rows
 from boucle.standby.models import Laptop, RestorePart, RestorePoint
 
 RETENTION = timedelta(days=30)
-# Above the ids that the lost site gave out, and below the laptop's. Drawn, as one backup may be restored twice.
-ID_GAPS = range(200_000, 800_000)
 
 
 def create_point(*, made_at: datetime, has_laptop: bool, **_signal: object) -> None:
-    """Keep the rows being restored, and skip the ids of those that only the laptop still has."""
+    """Keep the rows being restored, so that the laptop can tell which ones the site has lost."""
     if not (has_laptop or Laptop.objects.filter(paired_at__isnull=False, revoked_at=None).exists()):
         return
     models = policies.list_shared_models()
-    gap = secrets.choice(ID_GAPS)
     with transaction.atomic(), connection.cursor() as cursor:
         point = RestorePoint.objects.create(
             uid=ids.uuid7(), made_at=made_at, restored_at=clock.now(), version=tables.get_version()
         )
         for name, content in copies_queries.iter_parts(cursor, models):
             RestorePart.objects.create(point=point, name=name, rows=zlib.compress(content, 1))
-        for model in models:
-            if model._meta.auto_field:
-                rows.advance_sequence(model, gap=gap)
 
 
 def purge_points() -> int:

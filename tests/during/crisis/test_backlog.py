@@ -18,7 +18,7 @@ from boucle.during.crisis.signals.actions import backlog, ingest, source_counts,
 from boucle.foundation.danger import detector
 from boucle.foundation.danger.detector import Grade
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
-from boucle.foundation.server.actions import scheduler
+from boucle.foundation.server.actions import scheduler, sequences
 from boucle.standby.journals import changes
 from boucle.standby.journals.actions import repair, rows
 from tests import scenes
@@ -130,7 +130,7 @@ def hand_back(on_laptop: Callable[[], object], on_site: Callable[[], object]) ->
     before = load()
     with transaction.atomic():
         for model in models:
-            rows.advance_sequence(model, gap=1000)
+            sequences.advance_sequence(model, gap=1000)
         on_laptop()
         after = load()
         transaction.set_rollback(True)

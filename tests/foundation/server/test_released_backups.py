@@ -66,7 +66,7 @@ MOVED_TABLES = {
 }
 ADDED = {"django_migrations", "django_content_type", "auth_permission"}  # to, by every version
 ADDED |= {"live_event"}  # open pages are told that an order's streets were read
-RESTORE_NOTICES = {stored_settings.RESTORED_TO, stored_settings.UNCHECKED_SINCE}  # stored by the restore itself
+RESTORE_NOTICES = {stored_settings.RESTORED_TO, stored_settings.UNCHECKED_SINCE, stored_settings.LOST_PERIOD}
 MIGRATING_CODE = (*databases.MIGRATIONS, "boucle/foundation/server/backups/staging.py")
 ONCE = pytest.mark.skipif(connection.vendor != "sqlite", reason="uses its own SQLite files, whichever the engine")
 

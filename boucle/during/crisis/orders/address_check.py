@@ -11,7 +11,7 @@ from boucle.during.crisis.alerts.display import LocalizedAlert
 from boucle.during.crisis.alerts.public_orders import LocalizedOrder
 from boucle.during.crisis.maps import areas
 from boucle.during.crisis.shelters.queries import PublicShelter, list_public_shelters
-from boucle.foundation.core import text, tiles
+from boucle.foundation.core import restores, text, tiles
 from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.addresses.areas import Area, combine
 from boucle.foundation.territories.addresses.values import Address
@@ -39,6 +39,7 @@ class Answer:
     shelter: PublicShelter | None = None
     metres: float | None = None  # to the shelter, as the crow flies
     suggestions: list[str] = field(default_factory=list)  # addresses of the base that resemble a doubtful one
+    may_be_outdated: bool = False  # the site was restored, and may lack an order to leave
 
     @property
     def address(self) -> str:
@@ -87,6 +88,8 @@ def _judge(home: Address, place: Territory) -> Answer:
     alerts = [each for each in applying if isinstance(each, LocalizedAlert) and not each.is_evacuation]
     if order := next((each for each in applying if each.is_evacuation), None):
         return Answer(Verdict.LEAVE, home, place, [order, *(each for each in alerts if not each.says_to_stay)])
+    if restores.get_restored_to():
+        return Answer(Verdict.UNKNOWN, home, place, applying, doubtful, may_be_outdated=True)
     order = next(filter(_is_order, applying), None)
     if order and not any(each.is_evacuation for each in doubtful):
         return Answer(Verdict.STAY, home, place, [order, *alerts], [each for each in doubtful if not _is_order(each)])

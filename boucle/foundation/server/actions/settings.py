@@ -62,8 +62,3 @@ def encrypt_former_secrets() -> None:
     for setting in in_clear:
         in_clear.filter(pk=setting.pk).update(value=encryption.encrypt(setting.value))
     events.encrypting.send(sender=None)
-
-
-def confirm_restore() -> None:
-    StoredSetting.objects.filter(name__in=[stored_settings.UNCHECKED_SINCE, stored_settings.RESTORED_TO]).delete()
-    stored_settings.refresh()

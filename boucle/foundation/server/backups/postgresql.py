@@ -63,7 +63,6 @@ def replace_database(folder: Path, manifest: dict[str, Any], on_progress: progre
             _load_from_sqlite(folder / DATABASE_FILE, names, counter)
         else:
             _load_from_copy_files(folder, manifest, counter)
-        _reset_sequences(names)
         schema.check_foreign_keys()
 
 
@@ -113,15 +112,3 @@ def _load_from_copy_files(folder: Path, manifest: dict[str, Any], counter: progr
 
 def _build_copy_statement(table: str, columns: list[str]) -> str:
     return f'COPY "{table}" ({_quote_names(columns)}) FROM STDIN'
-
-
-def _reset_sequences(names: list[str]) -> None:
-    with connection.cursor() as cursor:
-        for table in names:
-            for sequence in connection.introspection.get_sequences(cursor, table):
-                column = sequence["column"]
-                cursor.execute(
-                    f'SELECT setval(pg_get_serial_sequence(%s, %s), coalesce(max("{column}"), 1),'
-                    f' max("{column}") IS NOT NULL) FROM "{table}"',
-                    [f'"{table}"', column],
-                )

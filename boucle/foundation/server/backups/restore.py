@@ -2,6 +2,8 @@
 
 import os
 import secrets
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
@@ -20,6 +22,7 @@ from boucle.foundation.open_items.actions import store as open_items_store
 from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.personal_data.models import Ending
 from boucle.foundation.server import events
+from boucle.foundation.server.actions import restores, sequences
 from boucle.foundation.server.backups import archive, journal, postgresql, retention, sqlite, staging, state, tables
 from boucle.foundation.server.backups.archive import BackupError
 from boucle.foundation.server.models import Heartbeat, StoredSetting
@@ -64,18 +67,11 @@ def restore_backup(
         on_progress(_("3/5 Backing up the current data…"))
         safety_backup = retention.create_pre_restore_backup()
         on_progress(_("4/5 Replacing the data…"))
-        if connection.vendor == "sqlite":
-            with staging.use_sqlite_file(folder / archive.DATABASE_FILE):
-                events.restoring.send(sender=None, made_at=made_at, has_laptop=has_laptop)
-                unchecked_since = _replay_endings(folder, ended, known_until)
-                open_items_store.rebuild()
-            sqlite.replace_database(folder / archive.DATABASE_FILE)
-        else:
-            with transaction.atomic():
-                postgresql.replace_database(folder, manifest, on_progress)
-                events.restoring.send(sender=None, made_at=made_at, has_laptop=has_laptop)
-                unchecked_since = _replay_endings(folder, ended, known_until)
-                open_items_store.rebuild()
+        with _replace_data(folder, manifest, on_progress):
+            restores.mark_restored(made_at=made_at)
+            events.restoring.send(sender=None, made_at=made_at, has_laptop=has_laptop)
+            unchecked_since = _replay_endings(folder, ended, known_until)
+            open_items_store.rebuild()
         key = restore_secret_key(folder / archive.KEY_FILE)
         _restore_settings(folder / archive.SETTINGS_FILE, is_new_server=key != "same")
         unset_folders = _list_unset_folders(folder / archive.SETTINGS_FILE)
@@ -110,6 +106,22 @@ def _collect_endings(source: Path, folder: Path, made_at: datetime) -> tuple[lis
     if current:
         return list(ended.values()), state.get_unchecked_since()
     return list(ended.values()), max([made_at, *(each.written_at for each in found)])
+
+
+@contextmanager
+def _replace_data(folder: Path, manifest: dict[str, Any], on_progress: progress.Callback) -> Iterator[None]:
+    """Inside the block, the connection holds the backup's rows, and nobody else sees them yet."""
+    if connection.vendor == "sqlite":
+        last_ids = sequences.read_last_sqlite_ids()
+        with staging.use_sqlite_file(folder / archive.DATABASE_FILE):
+            sequences.skip_lost_ids(last_ids)
+            yield
+        sqlite.replace_database(folder / archive.DATABASE_FILE)
+        return
+    with transaction.atomic():
+        postgresql.replace_database(folder, manifest, on_progress)
+        sequences.skip_lost_ids({})
+        yield
 
 
 def _replay_endings(folder: Path, ended: list[Ending], known_until: datetime | None) -> datetime | None:
@@ -195,12 +207,11 @@ def _restore_basemap(backed_up: Path) -> None:
 
 
 def _reset_after_restore(made_at: datetime) -> None:
-    """Reset the heartbeats, raise the staff's notice, and invalidate the cached pages of every territory."""
+    """Reset the heartbeats, and invalidate the cached pages of every territory."""
     ContentType.objects.clear_cache()
     now = clock.now()
     Heartbeat.objects.exclude(name="worker").exclude(name__startswith=servers.PREFIX).update(at=now)
     # A backup made during an upgrade contains the maintenance flag.
     StoredSetting.objects.filter(name=stored_settings.MAINTENANCE).delete()
-    StoredSetting.objects.update_or_create(name=stored_settings.RESTORED_TO, defaults={"value": made_at.isoformat()})
     seconds = max(0, int((now - made_at).total_seconds()))
     Territory.objects.update(revision=F("revision") + seconds + 1)

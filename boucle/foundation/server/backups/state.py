@@ -70,7 +70,7 @@ def diagnose_restore() -> Finding:
 
 
 def format_restore_warning(restored_to: datetime | None, unchecked_since: datetime | None) -> str:
-    lost = _("This site was restored as it was on %(since)s. Publish again or lift any alert or order changed since.")
+    lost = _("This site was restored as it was on %(since)s. Enter again the later orders, alerts and calls.")
     undone = _(
         "Repeat any erasure, end of access, revocation of a key or link, unsubscription or STOP made since %(since)s."
     )

@@ -9,6 +9,8 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.server.findings import Finding
+from boucle.foundation.server.models import StoredSetting
+from boucle.foundation.server.queries import stored_settings
 
 MAX_AGE = timedelta(hours=2)
 
@@ -18,7 +20,14 @@ def get_outcome_file() -> Path:
     return Path(settings.DATA) / "static-copy-outcome"
 
 
+def is_kept() -> bool:
+    """After a restore, the copy may hold orders that the database has lost."""
+    return StoredSetting.objects.filter(name=stored_settings.RESTORED_TO).exists()
+
+
 def diagnose_static_copy() -> Finding:
+    if is_kept():
+        return Finding("advice", _("The static copy is kept as it is until the restore is confirmed"))
     remedy = _("Run: boucle export refresh. If that works, check the worker and the unit’s ReadWritePaths.")
     file = get_outcome_file()
     with suppress(FileNotFoundError):

@@ -29,6 +29,7 @@ LOGO = "logo"
 MAINTENANCE = "maintenance"  # its value says who turned it on
 UNCHECKED_SINCE = "unchecked_since"  # after a restore that may have undone erasures, until staff have checked
 RESTORED_TO = "restored_to"  # the date of the restored backup, until staff have checked
+LOST_PERIOD = "lost_period"  # from the last restored backup to its restore, as an ISO 8601 interval
 LAPTOP = "laptop"  # set once a standby laptop has called, so that other sites' pages never look for one
 
 # Environment variable → the Django settings that it sets.
@@ -47,6 +48,7 @@ KEYS = {
     LOGO: "LOGO",
     UNCHECKED_SINCE: "UNCHECKED_SINCE",
     RESTORED_TO: "RESTORED_TO",
+    LOST_PERIOD: "LOST_PERIOD",
     LAPTOP: "HAS_LAPTOP",
     MAINTENANCE: "IN_MAINTENANCE",
     "BOUCLE_DATA_PROTECTION_OFFICER": "OFFICER",

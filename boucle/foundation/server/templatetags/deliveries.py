@@ -17,6 +17,7 @@ from boucle.foundation.core.shortcuts import LOOPBACK_HOSTS
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.messages.enums import DeliveryState, ErrorType, Template
 from boucle.foundation.messages.models import MAX_PENDING, OutgoingEmail
+from boucle.foundation.server import rules
 from boucle.foundation.server.backups import state
 from boucle.foundation.server.queries import mail_server, outages
 from boucle.foundation.tasks.enums import TaskStatus
@@ -62,6 +63,9 @@ def restore_warning() -> str:
     stored = [str(settings.BOUCLE[name]) for name in ("RESTORED_TO", "UNCHECKED_SINCE")]
     restored_to, unchecked_since = (datetime.fromisoformat(each) if each else None for each in stored)
     return state.format_restore_warning(restored_to, unchecked_since)
+
+
+register.filter(rules.can_confirm_restore)
 
 
 @register.simple_tag

@@ -58,6 +58,8 @@ class Command(BaseCommand):
         territories = list(territories_queries.list_open_territories())
         if not (settings.BOUCLE["STATIC_COPY"] and territories):
             raise CommandError(_("Set BOUCLE_STATIC_COPY and open a territory first."))
+        if static_copy.is_kept():
+            raise CommandError(static_copy.diagnose_static_copy().what)
         root = Path(str(settings.BOUCLE["STATIC_COPY"]))
         static_files.collect_if_changed()
         if options["alerts"]:

@@ -20,6 +20,8 @@ from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
 from boucle.foundation.core import clock, ids
 from boucle.foundation.open_items.actions import store as open_items_store
+from boucle.foundation.server.actions import sequences
+from boucle.foundation.server.actions.restores import mark_up_to_date
 from boucle.foundation.situations.models import Situation
 from boucle.standby.copies import tables
 from boucle.standby.journals import changes, envelope, former_rows, queries
@@ -79,7 +81,7 @@ def _receive_journal(journal: dict[str, Any], digest: str) -> int:
     _check_starting_point(journal)
     merge = rows.Merge(receipts[number - 1].mapping if receipts else {})
     for model, last in changes.find_last_new_ids(journal["changes"]).items():
-        rows.advance_sequence(model, at_least=last)
+        sequences.advance_sequence(model, at_least=last)
     refused = merge.apply_all(parsed)
     with translation.override(settings.LANGUAGE_CODE):
         repair.repair_derived_data(merge)
@@ -109,6 +111,7 @@ def _check_starting_point(journal: dict[str, Any]) -> None:
             raise StandbyError(restores_queries.format_restored_error())
         RestorePoint.objects.all().delete()
         Laptop.objects.update(served_at=journal["since"], is_ahead=False)
+        mark_up_to_date()
     elif RestorePoint.objects.exists() or restores_queries.is_site_behind(journal.get("since", "")):
         raise StandbyError(restores_queries.format_restored_error())
     elif since := journal.get("since"):

@@ -9,8 +9,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any
 
-from django.db import IntegrityError, InternalError, ProgrammingError, connection, models, transaction
-from django.db.models import Max
+from django.db import IntegrityError, InternalError, ProgrammingError, models, transaction
 
 from boucle.during.crisis.models import LogEntry, Shelter, SituationReport
 from boucle.during.crisis.reports.sections import CITATION
@@ -309,21 +308,3 @@ def _lock_last_of_series(change: Change) -> Any:
 
 def _get_next_number(last: Any) -> int:
     return last.number + 1 if last else 1
-
-
-def advance_sequence(model: Any, *, at_least: int = 0, gap: int = 0) -> None:
-    """Make the table's next automatic id skip `gap` values.
-
-    The gap starts after the highest id used so far, or after `at_least` if that is higher.
-    """
-    table = model._meta.db_table
-    last = max(at_least, model._base_manager.aggregate(last=Max("pk"))["last"] or 0)
-    with connection.cursor() as cursor:
-        if connection.vendor == "postgresql":
-            sequence = "pg_get_serial_sequence(%(table)s, %(column)s)"
-            parameters = {"table": f'"{table}"', "column": model._meta.pk.column, "last": last, "gap": gap}
-            cursor.execute(f"SELECT setval({sequence}, greatest(nextval({sequence}), %(last)s) + %(gap)s)", parameters)
-            return
-        cursor.execute("DELETE FROM sqlite_sequence WHERE name = %s RETURNING seq", [table])
-        last = max([last, *(used for (used,) in cursor.fetchall())])
-        cursor.execute("INSERT INTO sqlite_sequence VALUES (%s, %s)", [table, last + gap])

@@ -19,6 +19,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, ids
+from boucle.foundation.server.actions import sequences
 from boucle.foundation.server.backups import staging
 from boucle.standby.copies import actions as copies_actions
 from boucle.standby.copies import tables
@@ -123,7 +124,7 @@ def _compare_with_base(current: State, *, is_refill: bool = False) -> list[list[
 
 def _skip_ids(differences: list[list[Any]]) -> None:
     for model, last in changes.find_last_new_ids(differences).items():
-        rows.advance_sequence(model, at_least=last + ID_GAP)
+        sequences.advance_sequence(model, at_least=last + ID_GAP)
 
 
 def _iter_incoming(current: State) -> Iterator[list[Any]]:

@@ -23,6 +23,7 @@ from boucle.foundation.messages.enums import ErrorType as EmailError
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.open_items.actions import store as open_items_store
 from boucle.foundation.server import schema
+from boucle.foundation.server.actions import sequences
 from boucle.foundation.server.actions.settings import save_settings
 from boucle.foundation.server.backups import archive, sqlite, staging
 from boucle.foundation.server.models import StoredSetting
@@ -35,7 +36,6 @@ from boucle.foundation.sms.models import OutgoingSms
 from boucle.standby.copies import actions as copies_actions
 from boucle.standby.copies import tables
 from boucle.standby.journals import envelope, policies
-from boucle.standby.journals.actions import rows
 from boucle.standby.laptop import network, state
 from boucle.standby.laptop.actions import backups, exchange, late_items
 from boucle.standby.laptop.state import Mode, State
@@ -114,7 +114,7 @@ def _fail_unsent_messages() -> None:
 def _reserve_ids() -> None:
     for model in policies.list_handed_back_models():
         if model._meta.auto_field:
-            rows.advance_sequence(model, gap=ID_GAP)
+            sequences.advance_sequence(model, gap=ID_GAP)
 
 
 @report_disk_errors()

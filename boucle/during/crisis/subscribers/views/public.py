@@ -14,6 +14,7 @@ from boucle.during.crisis.subscribers import queries, web_push
 from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.during.crisis.subscribers.forms import CodeForm, SignUpForm
 from boucle.during.crisis.views import get_watched_territory
+from boucle.foundation.core import restores
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -100,6 +101,8 @@ def subscription_detail(request: HttpRequest, token: str) -> HttpResponseBase:
     if not queries.MANAGE_SIGNER.unsign(token):
         raise Http404
     subscriber = queries.find_by_link(token)
+    if subscriber is None and request.method != "POST" and restores.get_lost_period():
+        raise Http404  # its owner may never have unsubscribed
     if subscriber is not None:
         layout.set_page_territory(request, subscriber.territory)
         if "remove" in request.POST:

@@ -34,13 +34,15 @@
       status === 422 && item.isEditable && makeButton(labels.correct, () => { details.open = false; outboxForms.restoreForm(item); }),
       item.answer && !error ? !html && makeButton(labels.close, close) : makeButton(labels.delete, () => window.confirm(labels.confirm) && close()),
     ];
-    const reason = (error || warning) && make("p", {}, make("strong", {}, error || warning));
-    return make("li", {}, make("p", {}, `${formatTime(item.at)} · ${item.label}`), reason, ...buttons);
+    const isToPhone = item.answer ? status === outbox.GONE : item.awaitsRefill;
+    const reason = isToPhone ? labels.phoneIt : error || warning;
+    const content = [formatTime(item.at), item.label, ...(isToPhone && item.details || [])].join(" · ");
+    return make("li", {}, make("p", {}, content), reason && make("p", {}, make("strong", {}, reason)), ...buttons);
   }
 
   function drawConnection() {
     const problems = [outbox.state.problem, stale?.problem];
-    let problem = ["signedOut", "denied", "network", "editing"].find(one => problems.includes(one));
+    let problem = ["signedOut", "denied", "network", "restored", "editing"].find(one => problems.includes(one));
     offlineSince = problem ? offlineSince ?? stale?.since ?? Date.now() : null;
     if (problem === "network" && document.querySelector(".saved-copy")) problem = ""; // the copy shows its own date
     const text = problem ? labels[problem].replace("{time}", formatTime(offlineSince)) : "";
@@ -52,7 +54,7 @@
 
   function drawItems() {
     const items = outbox.state.items.filter(item => item.answer || item.isDelayed), { others } = outbox.state;
-    const signature = JSON.stringify([others, items.map(item => [item.key, item.answer])]);
+    const signature = JSON.stringify([others, items.map(item => [item.key, item.answer, item.awaitsRefill])]);
     if (signature === drawn) return; // redrawing would move the focus
     drawn = signature;
     const pending = items.filter(item => !item.answer), refused = items.filter(item => item.answer?.error);
@@ -61,6 +63,7 @@
       .map(([name, count]) => labels.count.replace("{label}", labels[name]).replace("{count}", count)).join(" · ");
     details.hidden = !summary.textContent;
     if (details.hidden) details.open = false;
+    if (pending.some(item => item.awaitsRefill)) details.open = true;
     const advice = make("li", {}, make("p", {}, labels.keepOpen), makeButton(labels.retry, outbox.flush));
     list.replaceChildren(...items.filter(item => item.answer).map(makeRow), ...(pending.length ? [advice] : []), ...pending.map(makeRow));
     const unsentHelpRequest = [...pending, ...refused].find(item => item.help !== undefined);

@@ -65,7 +65,8 @@ const outboxForms = (() => {
       // Even an invalid form stays queued, because the server accepts incomplete requests for help.
       if (form.reportValidity()) clear(form);
       else replaced.set(form, key);
-    } else if (answer.error) submitAsPage(form, button);
+    } else if (answer.status === outbox.GONE) busy.delete(form);
+    else if (answer.error) submitAsPage(form, button);
     else if (answer.html) showPage(answer.html);
     else goTo(answer.location || location.href);
   }

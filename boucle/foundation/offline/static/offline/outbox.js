@@ -8,6 +8,7 @@ const outbox = (() => {
   const SLOW = 4000; // a request that hangs for this long counts as an outage, but may still succeed
   const TIMEOUT = 15000, UPLOAD_TIMEOUT = 120000, MIN_PAUSE = 2000, MAX_PAUSE = 15000;
 
+  const GONE = 404; // the status of a form whose link or record the site does not have
   const waiters = new Map(); // item key → function that resolves the promise returned by `send`
   const unstored = new Set(); // keys of items that the device could not store
   const attempted = new Set(), removed = new Set();
@@ -97,7 +98,8 @@ const outbox = (() => {
     if (answer.status >= 400) answer.error = extractError(answer);
     if (removed.has(item.key)) return;
     const { status, error, html } = answer, warning = answer.warning || parse(html).querySelector("main h1")?.textContent;
-    const isHandled = item.isForeground && answer.isImmediate && !item.isDelayed; // forms.js shows the answer as a page
+    // forms.js shows the answer as a page, unless that would lose the input.
+    const isHandled = item.isForeground && answer.isImmediate && !item.isDelayed && status !== GONE;
     if (!isHandled && (error || warning || html)) await save({ ...item, answer: { status, error, warning, html: error ? "" : html } });
     else await remove(item.key);
     waiters.get(item.key)?.(answer);
@@ -114,6 +116,12 @@ const outbox = (() => {
       const item = ready.find(one => one.help !== undefined) || ready[0];
       if (!item) return problem;
       const answer = await post(item);
+      if (answer.awaitsRefill) {
+        blockedUrls.add(item.url);
+        problem ||= "restored";
+        if (!item.awaitsRefill && !removed.has(item.key)) await save({ ...item, awaitsRefill: true });
+        continue;
+      }
       if ([0, 408, 502, 503, 504].includes(answer.status)) return "network";
       if (answer.status >= 500 || [401, 429].includes(answer.status)) {
         blockedUrls.add(item.url); // the other forms may still get through
@@ -143,6 +151,7 @@ const outbox = (() => {
     const item = {
       key, label, isForeground, user: settings.user, at: lastAt = Math.max(Date.now(), lastAt + 1),
       url: getUrl(form), page: location.pathname + location.search, help: form.dataset.help, isDelayed: Boolean(state.problem),
+      details: listDetails(form),
       isEditable: Boolean(form.querySelector("textarea, input:not([type=hidden])")),
       fields: entries.filter(([, value]) => typeof value === "string"), files: entries.filter(([, value]) => value.size),
     };
@@ -154,6 +163,13 @@ const outbox = (() => {
     form.dispatchEvent(new CustomEvent("outbox:queued", { detail }));
     (detail.waitFor || detail.isStored).then(flush);
     return answer;
+  }
+
+  // The answers that an item's label leaves out, in the user's words, in case it must be read out on the phone.
+  function listDetails(form) {
+    const choices = [...form.querySelectorAll(":checked")].filter(one => one.value).map(one => (one.labels?.[0] ?? one).textContent);
+    const texts = [...form.querySelectorAll("[data-draft] textarea")].map(one => one.value);
+    return [...choices, ...texts].map(words => words.trim().replace(/\s+/g, " ")).filter(Boolean);
   }
 
   function getUrl(form) {
@@ -173,5 +189,7 @@ const outbox = (() => {
   });
   flush();
 
-  return { state, send, retry, remove, flush, listPending, getUrl, loaded: storing };
+  // The page of a refused item opens again, so its record may be back.
+  storing.then(() => state.items.filter(item => item.answer?.status === GONE && item.page === location.pathname + location.search).forEach(retry));
+  return { GONE, state, send, retry, remove, flush, listPending, getUrl, loaded: storing };
 })();

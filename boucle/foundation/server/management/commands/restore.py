@@ -76,7 +76,8 @@ class Command(BaseCommand):
         if restored.broken:
             some = {"references": ", ".join(restored.broken[:10])}
             self.stdout.write(_("To check: %(references)s. For details, run boucle history.") % some)
-        self.stdout.write(state.diagnose_restore().what)
+        finding = state.diagnose_restore()
+        self.stdout.write(f"{finding.what} {finding.remedy}")
         if restored.unset_folders:
             message = _("Not set on this server: %(names)s. Run boucle deploy to choose these folders.")
             self.stdout.write(message % {"names": ", ".join(restored.unset_folders)})
