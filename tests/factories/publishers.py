@@ -7,8 +7,12 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial
+from itertools import cycle
+from types import SimpleNamespace
 from unittest import mock
 from urllib.parse import urlsplit
+
+import shapely
 
 from boucle.foundation.core import http_client
 from boucle.site.setup.datasets import client, publishers
@@ -33,6 +37,7 @@ class Answers:
     schools: list = field(default_factory=list)
     addresses: bytes = b""
     floods: list = field(default_factory=list)
+    plans: list = field(default_factory=list)
     places: list = field(default_factory=list)
     streets: bytes = b""
 
@@ -77,6 +82,10 @@ def _page_records(rows, asked) -> web.Reply:
 
 
 def _page_gaspar(rows, asked) -> web.Reply:
+    codes = asked.query["code_insee"].split(",")
+    if len(codes) > 20:
+        return web.Reply(status=400)
+    rows = [row for row in rows if row["code_insee"] in codes]
     size = int(asked.query["page_size"])
     start = (int(asked.query["page"]) - 1) * size
     return reply({"results": len(rows), "total_pages": -(-len(rows) // size), "data": rows[start : start + size]})
@@ -93,10 +102,39 @@ def _answer_competence(answers, asked) -> web.Reply:
     return _page_records(rows, asked)
 
 
+def _count(rows) -> web.Reply:
+    return web.Reply(
+        f'<?xml version="1.0"?><wfs:FeatureCollection numberMatched="{len(rows)}" numberReturned="0"/>'.encode()
+    )
+
+
+def _name_layer(shape) -> str:
+    return f"ms:ALEA_SYNT_{shape['properties'].get('typ_inond', '01')}_{shape['properties']['scenario'].upper()}_FXX"
+
+
 def _answer_floods(answers, asked) -> web.Reply:
-    rows = [each for each in answers.floods if each["properties"]["scenario"].upper() in asked.query["typeNames"]]
-    start = int(asked.query["startIndex"])
-    return reply({"type": "FeatureCollection", "features": rows[start : start + SHAPES_PER_PAGE]})
+    """Géorisques sends one shape too few if asked for their exact number, and an empty body for none."""
+    rows = [each for each in answers.floods if _name_layer(each) == asked.query["typeNames"]]
+    if asked.query.get("resultType") == "hits":
+        return _count(rows)
+    page = rows[int(asked.query.get("startIndex", 0)) :][: min(int(asked.query["count"]) - 1, SHAPES_PER_PAGE)]
+    return reply({"type": "FeatureCollection", "features": page}) if page else web.Reply(b"")
+
+
+def _answer_plans(answers, asked) -> web.Reply:
+    match = re.fullmatch(r"suptype='(\w+)' AND BBOX\(the_geom,([-\d.,]+),'EPSG:4326'\)", asked.query["cql_filter"])
+    box = shapely.box(*map(float, match[2].split(",")))
+    rows = [each for each in answers.plans if box.intersects(shapely.geometry.shape(each["geometry"]))]
+    rows = [each for each in rows if each["properties"]["suptype"] == match[1]]
+    if asked.query.get("resultType") == "hits":
+        return _count(rows)
+    return reply({"type": "FeatureCollection", "features": rows})
+
+
+def _be_busy_at_first(answer):
+    """Overpass answers 504 when it is busy, and 429 without saying how long to wait."""
+    refusals = cycle([504, 429, None])
+    return lambda asked: web.Reply(status=status) if (status := next(refusals)) else answer(asked)
 
 
 def _answer_overpass(answers, asked) -> web.Reply:
@@ -124,7 +162,8 @@ def serve(answers: Answers) -> Iterator[web.Web]:
                 gzip.compress(answers.addresses)
             ),
             FLOODS: partial(_answer_floods, answers),
-            PATHS["overpass"]: partial(_answer_overpass, answers),
+            PATHS["prevention plans"]: partial(_answer_plans, answers),
+            PATHS["overpass"]: _be_busy_at_first(partial(_answer_overpass, answers)),
         }
         with (
             mock.patch.dict(publishers.URLS, {name: server.address(path) for name, path in PATHS.items()}),
@@ -133,7 +172,10 @@ def serve(answers: Answers) -> Iterator[web.Web]:
             yield server
 
 
-def run_loads() -> None:
-    with mock.patch.object(client, "PAUSE_SECONDS", 0):
+def run_loads() -> list[float]:
+    """Return the pauses that the client would have made, in seconds."""
+    pauses = []
+    with mock.patch.object(client, "time", SimpleNamespace(sleep=pauses.append)):
         while queue.run_next_load():
             pass
+    return pauses

@@ -83,6 +83,7 @@ class Ownership(models.TextChoices):
 
 class FindingKind(models.TextChoices):
     FLOOD_ZONE = "flood_zone", _("flood zone")
+    PLAN = "ppr", _("area regulated by a prevention plan")
     TOWN_HALL = "town_hall", _("town hall")
     POLICE = "police", _("police or gendarmerie")
     FIRE = "fire", _("fire station")

@@ -32,6 +32,7 @@ class Dataset(models.TextChoices):
     SCHOOLS = "schools", _("Schools")
     ADDRESSES = "addresses", _("Addresses")
     FLOODS = "floods", _("Flood zones")
+    PLANS = "ppr", _("Risk prevention plans (PPR)")
     PLACES = "places", _("Nurseries, care homes, halls and networks")
     STREETS = "streets", _("Street map")
 

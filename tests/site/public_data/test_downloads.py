@@ -7,10 +7,12 @@ import zipfile
 from datetime import date
 
 import pytest
+from django.core.management import call_command
 
-from boucle.before.town.models import Disaster, Finding, Stake
+from boucle.before.town.models import Disaster, Finding, HazardZone, Stake
+from boucle.foundation.territories.enums import Dataset
 from boucle.foundation.territories.models import KnownRisk, Outline, Street, Territory
-from boucle.site.setup.datasets import client
+from boucle.site.setup.datasets import client, downloads
 from tests.factories import contributions, publishers, web
 from tests.factories.publishers import rectangle, reply, school
 from tests.site.public_data.conftest import BRON, PAGE
@@ -23,6 +25,7 @@ def test_the_first_step_names_its_services_and_one_press_fetches_everything(site
     assert "data-busy" in site.client.post(PAGE, {"download": page.context["offered"]}, follow=True).text
     assert not server.asked
     loads = site.run()
+    assert loads.pop("ppr") == ("empty", "Non cartographié par cette source. Toute adresse peut être exposée.")
     assert {status for status, _message in loads.values()} == {"done"} and len(loads) == 9
     assert (Outline.objects.count(), KnownRisk.objects.count(), Street.objects.count()) == (1, 2, 2)
     assert Disaster.objects.get().started_on == date(2003, 12, 2)
@@ -120,7 +123,7 @@ def test_a_walloon_commune_gets_its_own_sources(open_site, server):
     ]
     server.pages[f"{publishers.PATHS['belgian schools']}/exports/json"] = reply(rows)
     server.pages[publishers.PATHS["walloon floods"]] = lambda asked: reply(
-        {"features": shapes[int(asked.query["resultOffset"]) :]}
+        {"features": shapes[int(asked.query.get("resultOffset", 0)) :]}
     )
     site.fetch("schools", "floods", "addresses")
     lines = site.lines()
@@ -148,3 +151,75 @@ def test_a_file_of_another_kind_is_refused_clearly(site, dataset):
     for name, content in (("a.csv", b"nom;age\nOdile;80\n"), ("a.json", json.dumps({"a": [1]}).encode())):
         status, message = site.upload(dataset, name, content)
         assert status == "failed" and "autre format" in message
+
+
+def test_a_busy_publisher_is_asked_again_after_thirty_seconds(site, server):
+    site.client.post(PAGE, {"download": "places"})
+    assert [each for each in publishers.run_loads() if each > 1] == [30, 30]
+    assert site.run()["places"][0] == "done"
+
+
+def test_a_withdrawn_route_is_a_failure_and_no_result_is_nothing(site, server, answers):
+    answers.disasters = []
+    server.pages[publishers.RISKS] = web.Reply(status=404)
+    loads = site.fetch("risks", "disasters")
+    assert (loads["risks"][0], loads["disasters"][0]) == ("failed", "empty")
+
+
+@pytest.mark.parametrize("shapes", [web.Reply(b""), reply({"features": [rectangle(45.73, 4.91, 45.74, 4.92)]})])
+def test_fewer_shapes_than_were_counted_is_a_failure(site, server, shapes):
+    count = server.pages[publishers.FLOODS]
+    server.pages[publishers.FLOODS] = lambda asked: count(asked) if "resultType" in asked.query else shapes
+    assert site.fetch("floods")["floods"][0] == "failed"
+    assert not Finding.objects.exists()
+
+
+def test_a_group_of_38_communes_takes_two_requests(server, tmp_path):
+    communes = [Territory(code=str(69001 + each), country="FR") for each in range(38)]
+    paths = downloads.download(Dataset.DISASTERS, client.Client(tmp_path, print), communes)
+    assert [len(json.loads(each.read_text())) for each in paths] == [0, 1]
+    assert len(server.asked) == 2
+
+
+def test_river_runoff_and_sea_are_three_zones(site, server, answers):
+    answers.floods = [rectangle(45.73, 4.91, 45.74, 4.92, scenario="02Moy", typ_inond=f"0{each}") for each in "123"]
+    site.fetch("floods")
+    site.save()
+    assert [(each.name.split(" (")[0], each.hazard) for each in HazardZone.objects.all()] == [
+        ("Zone inondable", "flood"),
+        ("Ruissellement", "flood"),
+        ("Submersion marine", "coast"),
+    ]
+
+
+def test_a_prevention_plan_is_suggested_by_name_and_staff_say_its_hazard(site, server, answers):
+    answers.plans = [
+        rectangle(45.73, 4.91, 45.74, 4.92, suptype="pm1", nomsuplitt="PPRi du RhÃ´ne"),
+        rectangle(45.72, 4.90, 45.725, 4.905, suptype="pm1", nomsuplitt="PPRi du Rhône"),
+        rectangle(45.73, 4.91, 45.74, 4.93, suptype="pm1", nomsuplitt=None, nomass="PM1_Carrieres_ass"),
+        rectangle(45.73, 4.91, 45.74, 4.92, suptype="ac1", nomsuplitt="Fort de Bron"),
+    ]
+    site.fetch("borders", "ppr")
+    assert list(site.lines()) == ["PPRi du Rhône", "PM1_Carrieres_ass"]
+    assert site.client.get(site.url("suggestions_map")).status_code == 200
+    site.save(PM1_Carrieres_ass="mine")
+    assert [(each.name, each.hazard) for each in HazardZone.objects.all()] == [("PM1_Carrieres_ass", "mine")]
+    site.fetch("ppr")
+    assert not site.lines()
+
+
+EXTRACT = """<?xml version="1.0"?><osm version="0.6">
+<node id="1" lat="45.7350" lon="4.9100"/><node id="2" lat="45.7360" lon="4.9120"/>
+<node id="3" lat="45.7352" lon="4.9110"><tag k="amenity" v="school"/><tag k="name" v="École du Fort"/></node>
+<way id="1"><nd ref="1"/><nd ref="2"/><tag k="highway" v="residential"/><tag k="name" v="Rue du Fort"/></way></osm>"""
+
+
+@pytest.mark.parametrize("entrance", ["streets", "places", "command"])
+def test_an_extract_is_given_once_for_streets_and_places(site, tmp_path, entrance):
+    if entrance == "command":
+        (tmp_path / "bron.osm").write_text(EXTRACT)
+        call_command("basemap", "load", tmp_path / "bron.osm")
+    else:
+        site.upload(entrance, "bron.osm", EXTRACT.encode())
+    assert list(site.lines()) == ["École du Fort"]
+    assert {"streets", "places"}.isdisjoint(site.client.get(PAGE).context["missing"])

@@ -34,7 +34,7 @@ def upload(town, dataset, name, content):
 def test_one_button_loads_all_but_the_street_map(hosting, server):
     client = client_for(hosting.bron.lead)
     assert f'action="{OWN_PAGE}"' in client.get("/t/bron/town/").text
-    assert client.post(OWN_PAGE, {"download": "missing"}, follow=True).text.count("data-busy") == 8
+    assert client.post(OWN_PAGE, {"download": "missing"}, follow=True).text.count("data-busy") == 9
     assert "data-busy" not in client_for(hosting.limonest.lead).get("/t/limonest/town/found/sources/").text
     publishers.run_loads()
     assert set(DatasetLoad.objects.values_list("status", flat=True)) == {"done"}

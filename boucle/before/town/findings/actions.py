@@ -56,16 +56,22 @@ def answer_suggestions(*, town: Territory, user: User, choices: Mapping[int, str
     accounts_rules.check_coordinate(user, town.pk)
     locking.lock_town(town)
     lines = [each for each in queries.list_suggestions(town) if each.id in choices]
-    added = [each for each in lines if choices[each.id] == ADD and each.state in (State.NEW, State.TWIN, State.ASIDE)]
+    added = [each for each in lines if _is_added(each, choices[each.id])]
     updated = [each for each in lines if choices[each.id] == UPDATE and each.state in (State.TWIN, State.CHANGED)]
     for line in updated:
         _update_record(line, user)
     for line in lines:
         if line.state == State.TWIN and line not in updated:
             line.record = None
-    _add_records(town, user, added)
+    _add_records(town, user, added, choices)
     _save_answers([each for each in lines if each.state != State.ASIDE or each.record])
     return len(added) + len(updated)
+
+
+def _is_added(line: Suggestion, choice: str) -> bool:
+    """A prevention plan is added by naming its hazard."""
+    adding = Hazard.values if line.kind == FindingKind.PLAN else [ADD]
+    return choice in adding and line.state in (State.NEW, State.TWIN, State.ASIDE)
 
 
 def _save_answers(lines: Sequence[Suggestion]) -> None:
@@ -81,14 +87,15 @@ def _save_answers(lines: Sequence[Suggestion]) -> None:
     Finding.objects.bulk_update(kept, ["answered", *queries.LINKS.values()], batch_size=50)
 
 
-def _add_records(town: Territory, user: User, lines: Sequence[Suggestion]) -> None:
+def _add_records(town: Territory, user: User, lines: Sequence[Suggestion], choices: Mapping[int, str]) -> None:
     surroundings = display.Surroundings(town)
     by_model: defaultdict[Any, list[Suggestion]] = defaultdict(list)
     for line in lines:
         by_model[_choose_model(line.kind)].append(line)
     for line in by_model.pop(HazardZone, []):
         zone = {"name": line.facts["name"], "geometry": line.findings[0].geometry, "source": line.source}
-        line.record = exposure_actions.save_zone(town=town, user=user, hazard=Hazard.FLOOD, is_public=True, **zone)
+        hazard = choices[line.id] if line.kind == FindingKind.PLAN else line.facts.get("hazard", Hazard.FLOOD)
+        line.record = exposure_actions.save_zone(town=town, user=user, hazard=hazard, is_public=True, **zone)
     for model, own in by_model.items():
         drafts = [_build_draft(model, line, surroundings.complete(line)) for line in own]
         records: Any = editing.add_entries(entry_set=TownEntries(town, types.BY_MODEL[model]), user=user, drafts=drafts)
@@ -99,8 +106,9 @@ def _add_records(town: Territory, user: User, lines: Sequence[Suggestion]) -> No
 def _choose_model(kind: FindingKind) -> type[Target]:
     if kind in engine.SERVICES:
         return Person
-    others: dict[str, type[Target]] = {FindingKind.FLOOD_ZONE: HazardZone, FindingKind.HALL: Refuge}
-    return others.get(kind, Stake)
+    if kind in engine.ZONES:
+        return HazardZone
+    return Refuge if kind == FindingKind.HALL else Stake
 
 
 def _build_draft(model: type[Target], line: Suggestion, facts: Facts) -> editing.EntryDraft:

@@ -47,7 +47,7 @@ class Surroundings:
     @cached_property
     def floods(self) -> list[shapely.Geometry]:
         """The zones that the town has, and those that await its answer."""
-        zones = exposure_queries.select_zones(self.town, is_staff=True).filter(hazard=Hazard.FLOOD)
+        zones = exposure_queries.select_zones(self.town, is_staff=True).filter(hazard__in=(Hazard.FLOOD, Hazard.COAST))
         waiting = Finding.objects.filter(town=self.town, kind=FindingKind.FLOOD_ZONE, answered__isnull=True)
         geometries = [*zones.values_list("geometry", flat=True), *waiting.values_list("geometry", flat=True)]
         return [shapely.geometry.shape(each) for each in geometries]
@@ -125,7 +125,7 @@ def build_lines(town: Territory, suggestions: Sequence[Suggestion]) -> list[Line
         facts = surroundings.complete(each)
         mark = ""
         is_drawn = each.state != State.ASIDE and each.kind not in engine.SERVICES
-        if is_drawn and each.kind == FindingKind.FLOOD_ZONE:
+        if is_drawn and each.kind in engine.ZONES:
             mark = chr(ord("A") + zones)
             zones = zones + 1
         elif is_drawn and "point" in facts:

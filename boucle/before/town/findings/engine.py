@@ -11,7 +11,7 @@ from typing import Any
 from boucle.foundation.core import text, tiles
 
 # name, address, phone, point ([lat, lon]), people; of a town hall, email; of a zone, hectares and outline (a digest).
-# What a source does not say is absent.
+# A zone has a hazard if it is known, and is not a flood. What a source does not say is absent.
 Facts = dict[str, Any]
 
 NAMESAKE_METRES = 400  # a source may give a school's gate, and another the middle of its grounds
@@ -19,6 +19,7 @@ NAMELESS_METRES = 80
 CELL_DEGREES = 0.0015  # wider than NAMELESS_METRES
 MOVED_METRES = 50
 PHONE_END = 9  # digits that "04…" and "+33 4…" share
+ZONES = ("flood_zone", "ppr")
 SERVICES = ("town_hall", "police", "fire", "prefecture")
 # Each tells two establishments of one name apart. "primaire" is absent: it may hold the first two.
 LEVELS = frozenset({"maternelle", "elementaire", "college", "lycee", "creche"})

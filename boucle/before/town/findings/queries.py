@@ -137,7 +137,7 @@ def list_suggestions(town: Territory) -> list[Suggestion]:
 
 def _rank(line: Suggestion) -> tuple[int, bool, str, int]:
     name = line.facts.get("name", "")
-    is_listed_in_order = line.kind == FindingKind.FLOOD_ZONE or line.kind in engine.SERVICES
+    is_listed_in_order = line.kind in (*engine.ZONES, *engine.SERVICES)
     return FindingKind.values.index(line.kind), not name, "" if is_listed_in_order else text.fold(name), line.id
 
 

@@ -16,12 +16,14 @@ from boucle.before.town.findings import actions, display, engine, queries
 from boucle.before.town.findings.queries import State
 from boucle.commons.maps.queries import drawing
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.situations.enums import Hazard
 from boucle.foundation.territories.enums import LoadStatus
 from boucle.foundation.territories.models import DatasetLoad, Territory
 
 MAX_LINES = 150  # the next ones appear once these are answered
 HEADINGS = {
     FindingKind.FLOOD_ZONE: gettext_lazy("Flood zones"),
+    FindingKind.PLAN: gettext_lazy("Risk prevention plans (PPR)"),
     **dict.fromkeys(engine.SERVICES, gettext_lazy("Town hall and emergency services")),
     **dict.fromkeys(queries.STAKE_TYPES, gettext_lazy("Sensitive sites")),
     FindingKind.HALL: gettext_lazy("Halls that could be shelters"),
@@ -49,6 +51,7 @@ def suggestion_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         "groups": [(title, list(own)) for title, own in groupby(shown, lambda each: HEADINGS[each.suggestion.kind])],
         "aside": aside[: 3 * MAX_LINES],
         "later_count": len(pending) - len(shown),
+        "hazards": Hazard.choices,
         "has_map": any(each.mark for each in shown),
         "is_loading": loads.filter(status__in=(LoadStatus.QUEUED, LoadStatus.RUNNING)).exists(),
     }

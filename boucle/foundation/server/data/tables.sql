@@ -1414,7 +1414,9 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('socialaccount', '000
 INSERT INTO django_migrations (app, name, applied) VALUES ('standby', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('standby', '0002_restores_and_presence', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('territories', '0012_loads_by_commune', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('territories', '0013_prevention_plans', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('town', '0011_mapped_contacts', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('town', '0012_prevention_plans', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('watch', '0056_decrees', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('watch', '0057_confined_shelters', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0006_decisions', CURRENT_TIMESTAMP);

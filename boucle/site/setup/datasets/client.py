@@ -9,6 +9,7 @@ from urllib.parse import urlencode, urlsplit
 
 from django.conf import settings
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core import http_client, http_errors
 from boucle.foundation.core.errors import NotAllowedError
@@ -16,11 +17,10 @@ from boucle.foundation.core.errors import NotAllowedError
 MAX_FILE_BYTES = 1_000_000_000
 ANSWER_SECONDS, FILE_SECONDS = 60, 3600
 PAUSE_SECONDS = 0.25  # between two requests: Géorisques publishes no quota
-DEFAULT_WAIT_SECONDS, MAX_WAIT_SECONDS, MAX_ATTEMPTS = 20, 90, 3  # after "too many requests"
-
-
-class NotFoundError(NotAllowedError):
-    pass
+DEFAULT_WAIT_SECONDS = 30  # Overpass blocks a client that comes back sooner
+MAX_WAIT_SECONDS = 90
+MAX_ATTEMPTS = 3
+CUT_ANSWER = gettext_lazy("The service’s answer stops before its end. Try again later, or upload a file.")
 
 
 @dataclass
@@ -47,21 +47,19 @@ class Client:
             self.exhausted.add(host)
         if response.status == HTTPStatus.OK:
             return path
-        error = _build_error(host, _("The service returned HTTP error %(status)d.") % {"status": response.status})
-        raise NotFoundError(str(error)) if response.status == HTTPStatus.NOT_FOUND else error
+        raise _build_error(host, _describe_status(response.status))
 
     def _fetch_patiently(self, url: str, path: Path, seconds: int) -> http_client.Response:
-        for attempt in range(1, MAX_ATTEMPTS + 1):
-            response = self._fetch(url, path, seconds)
-            if response.status != HTTPStatus.TOO_MANY_REQUESTS:
-                return response
+        response = self._fetch(url, path, seconds)
+        for _retry in range(MAX_ATTEMPTS - 1):
             asked = response.headers.get("retry-after", "")
             wait = int(asked) if asked.isdecimal() else DEFAULT_WAIT_SECONDS
-            if wait > MAX_WAIT_SECONDS or attempt == MAX_ATTEMPTS:
+            if wait > MAX_WAIT_SECONDS or not _is_temporary(response.status, path):
                 break
-            self.on_progress(http_errors.format_error("429"))
+            self.on_progress(_("The publisher is busy. Trying again in %(seconds)d s…") % {"seconds": wait})
             time.sleep(wait)
-        raise _build_error(str(urlsplit(url).hostname), http_errors.format_error("429"))
+            response = self._fetch(url, path, seconds)
+        return response
 
     def _fetch(self, url: str, path: Path, seconds: int) -> http_client.Response:
         with path.open("wb") as file:
@@ -84,6 +82,17 @@ class Client:
                     else http_errors.format_error(error.reason)
                 )
                 raise _build_error(str(urlsplit(url).hostname), reason) from error
+
+
+def _is_temporary(status: int, body: Path) -> bool:
+    is_lost = status == HTTPStatus.OK and not body.stat().st_size
+    return is_lost or status == HTTPStatus.TOO_MANY_REQUESTS or status >= HTTPStatus.INTERNAL_SERVER_ERROR
+
+
+def _describe_status(status: int) -> str:
+    if status == HTTPStatus.TOO_MANY_REQUESTS:
+        return http_errors.format_error("429")
+    return _("The service returned HTTP error %(status)d.") % {"status": status}
 
 
 def _build_error(host: str, reason: str) -> NotAllowedError:

@@ -1,6 +1,5 @@
 """Ask each publisher about the site's communes, page after page. The answers are then read like uploaded files."""
 
-import filecmp
 import json
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import count
@@ -16,14 +15,14 @@ from boucle.foundation.territories.basemap import kinds, loader
 from boucle.foundation.territories.engine import codes
 from boucle.foundation.territories.enums import Dataset
 from boucle.foundation.territories.models import Territory
-from boucle.site.setup.datasets import publishers
-from boucle.site.setup.datasets.client import FILE_SECONDS, Client, NotFoundError
+from boucle.site.setup.datasets import map_servers, publishers
+from boucle.site.setup.datasets.client import CUT_ANSWER, FILE_SECONDS, Client
 from boucle.site.setup.datasets.publishers import URLS
 from boucle.site.setup.datasets.readers import directories, floods, openstreetmap
 from boucle.site.setup.datasets.readers.rows import Row
 
 PAGE_ROWS, MAX_ROWS = 100, 10_000  # Opendatasoft's limits
-PAGE_SHAPES, MAX_SHAPE_PAGES = 500, 200
+GASPAR_CODES = 20  # in one request
 MAX_COMMUNES, MAX_DEPARTMENTS = 600, 15
 # In square degrees; 0.01 is about 80 km². Overpass is a shared service, meant for small areas.
 MAX_AREA, MAX_STREET_AREA, MAX_BUILDING_AREA = 1.0, 0.2, 0.01
@@ -113,34 +112,28 @@ def _collect(read_page: Callable[[int], tuple[list[Row], int]], is_expected: Cal
             raise NotAllowedError(_("The service answered about other communes. Try again later, or upload a file."))
         is_stuck = not page or page == rows[-len(page) :]
         if is_stuck and len(rows) < total:
-            raise NotAllowedError(_("The service’s answer stops before its end. Try again later, or upload a file."))
+            raise NotAllowedError(CUT_ANSWER)
         rows += page
         if len(rows) >= total:
             break
     return rows
 
 
-def _list_gaspar_rows(client: Client, topic: str, commune: Territory) -> list[Row]:
+def _list_gaspar_rows(client: Client, topic: str, asked: Sequence[str]) -> list[Row]:
     def read_page(number: int) -> tuple[list[Row], int]:
-        query: dict[str, object] = {"code_insee": commune.code, "page": number + 1, "page_size": PAGE_ROWS}
-        try:
-            answer = _parse(client.save(f"{URLS['georisques']}/api/v1/gaspar/{topic}", query))
-        except NotFoundError:
-            if number:
-                raise
-            return [], 0  # this may be how it says "nothing here"
-        return answer["data"], int(answer.get("results", len(answer["data"])))
+        query: dict[str, object] = {"code_insee": ",".join(asked), "page": number + 1, "page_size": PAGE_ROWS}
+        answer = _parse(client.save(f"{URLS['georisques']}/api/v1/gaspar/{topic}", query))
+        return answer["data"], int(answer["results"])
 
-    def is_expected(row: Row) -> bool:
-        return codes.resolve_current_code(row.get("code_insee", commune.code)) == commune.code
-
-    return [{"code_insee": commune.code} | row for row in _collect(read_page, is_expected)]
+    return _collect(read_page, lambda row: codes.resolve_current_code(row["code_insee"]) in asked)
 
 
 def _save_gaspar(topic: str) -> Callable[[Client, Communes], Iterator[Path]]:
     def save(client: Client, communes: Communes) -> Iterator[Path]:
         _check_size(len(communes), MAX_COMMUNES)
-        yield _write_rows(client, [row for each in communes for row in _list_gaspar_rows(client, topic, each)])
+        for start in range(0, len(communes), GASPAR_CODES):
+            asked = [each.code for each in communes[start : start + GASPAR_CODES]]
+            yield _write_rows(client, _list_gaspar_rows(client, topic, asked))
 
     return save
 
@@ -183,36 +176,22 @@ def _save_services(client: Client, communes: Communes) -> Iterator[Path]:
         yield _write_rows(client, [row | {directories.SERVED: commune.code} for row in rows])
 
 
-def _save_shapes(client: Client, url: str, query: dict[str, object], offset_name: str) -> Iterator[Path]:
-    """Ask until a page is empty, because map servers shorten a page without saying so."""
-    offset = 0
-    previous = None
-    for _page in range(MAX_SHAPE_PAGES):
-        path = client.save(url, query | {offset_name: offset}, seconds=OVERPASS_SECONDS)
-        size = sum(1 for _feature in geojson.read_features(path))
-        is_repeated = previous is not None and filecmp.cmp(path, previous, shallow=False)
-        if not size or (is_repeated and size < PAGE_SHAPES):
-            return
-        if is_repeated:
-            break
-        yield path
-        offset = offset + size
-        previous = path
-    raise NotAllowedError(_("The service’s answer stops before its end. Try again later, or upload a file."))
-
-
 def _save_french_floods(client: Client, communes: Communes) -> Iterator[Path]:
-    query: dict[str, object] = {
-        "service": "WFS",
-        "version": "2.0.0",
-        "request": "GetFeature",
-        "srsName": "EPSG:4326",
-        "outputFormat": "geojson",
-        "bbox": f"{_format_degrees(*_get_box(MAX_AREA, communes))},urn:ogc:def:crs:EPSG::4326",  # latitude first
-        "count": PAGE_SHAPES,
-    }
+    box = f"{_format_degrees(*_get_box(MAX_AREA, communes))},urn:ogc:def:crs:EPSG::4326"  # latitude first
     for layer in floods.FRENCH_LAYERS:
-        yield from _save_shapes(client, f"{URLS['georisques']}/services", query | {"typeNames": layer}, "startIndex")
+        selection: dict[str, object] = {"typeNames": layer, "bbox": box}
+        yield from map_servers.save_wfs_layer(client, f"{URLS['georisques']}/services", selection, "geojson")
+
+
+def _save_prevention_plans(client: Client, communes: Communes) -> Iterator[Path]:
+    """Their envelopes are planning easements of the category PM1: natural and mining risks."""
+    box = _get_box(MAX_AREA, communes)
+    corners = _format_degrees(box.west, box.south, box.east, box.north)
+    selection: dict[str, object] = {
+        "typeNames": "wfs_sup:assiette_sup_s",
+        "cql_filter": f"suptype='pm1' AND BBOX(the_geom,{corners},'EPSG:4326')",
+    }
+    yield from map_servers.save_wfs_layer(client, URLS["prevention plans"], selection, "application/json")
 
 
 def _save_walloon_floods(client: Client, communes: Communes) -> Iterator[Path]:
@@ -225,7 +204,7 @@ def _save_walloon_floods(client: Client, communes: Communes) -> Iterator[Path]:
         "outFields": "*",
         "f": "geojson",
     }
-    yield from _save_shapes(client, URLS["walloon floods"], query, "resultOffset")
+    yield from map_servers.save_arcgis_layer(client, URLS["walloon floods"], query)
 
 
 def _ask_overpass(client: Client, box: tiles.Box, request: str, output: str) -> Path:
@@ -264,6 +243,7 @@ DOWNLOADERS: dict[tuple[Dataset, str], Callable[[Client, Communes], Iterator[Pat
     (Dataset.ADDRESSES, "belgian addresses"): _save_belgian_addresses,
     (Dataset.FLOODS, "georisques"): _save_french_floods,
     (Dataset.FLOODS, "walloon floods"): _save_walloon_floods,
+    (Dataset.PLANS, "prevention plans"): _save_prevention_plans,
     (Dataset.PLACES, "overpass"): _save_places,
     (Dataset.STREETS, "overpass"): _save_streets,
 }

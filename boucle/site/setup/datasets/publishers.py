@@ -20,9 +20,11 @@ URLS = {
     "french addresses": "https://adresse.data.gouv.fr/data/ban/adresses/latest/csv",
     "belgian addresses": "https://opendata.bosa.be/download/best",
     "walloon floods": "https://geoservices.wallonie.be/arcgis/rest/services/EAU/ALEA_INOND/MapServer/2/query",
+    "prevention plans": "https://data.geopf.fr/wfs/ows",
     "overpass": "https://overpass-api.de/api/interpreter",
 }
 GEORISQUES, OPENSTREETMAP = "Géorisques", "OpenStreetMap"
+PLANNING = "Géoportail de l’urbanisme"
 SERVICES, WALLONIA = "Annuaire de l’administration", "Service public de Wallonie"
 FRENCH_SCHOOLS, BELGIAN_SCHOOLS = "Annuaire de l’éducation", "Fédération Wallonie-Bruxelles"
 
@@ -52,6 +54,7 @@ PUBLISHERS = (
     Publisher(Dataset.ADDRESSES, BELGIUM, "BeSt (BOSA)", "belgian addresses"),
     Publisher(Dataset.FLOODS, FRANCE, GEORISQUES, "georisques"),
     Publisher(Dataset.FLOODS, ("wal",), WALLONIA, "walloon floods"),
+    Publisher(Dataset.PLANS, FRANCE, PLANNING, "prevention plans"),
     Publisher(Dataset.PLACES, FRANCE + BELGIUM, OPENSTREETMAP, "overpass"),
     Publisher(Dataset.STREETS, FRANCE + BELGIUM, OPENSTREETMAP, "overpass"),
 )
@@ -63,6 +66,7 @@ UPLOAD_FORMATS = {
     Dataset.SCHOOLS: "fr-en-annuaire-education, FASE (CSV, JSON, xlsx)",
     Dataset.ADDRESSES: "adresses-NN.csv.gz, openaddress-be….zip",
     Dataset.FLOODS: "GeoJSON",
+    Dataset.PLANS: "assiette_sup_s (GeoJSON)",
     Dataset.PLACES: ".osm.pbf, .osm, GeoJSON",
     Dataset.STREETS: ".osm.pbf, .osm, GeoJSON",
 }

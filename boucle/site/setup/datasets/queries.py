@@ -17,7 +17,7 @@ from boucle.site.setup.datasets.publishers import UPLOAD_FORMATS, Publisher, lis
 
 INTERRUPTED_AFTER = timedelta(minutes=10)  # a load that makes no progress for this long counts as interrupted
 MAX_REVIEWED_COMMUNES = 60
-SUGGESTING = (Dataset.SERVICES, Dataset.SCHOOLS, Dataset.FLOODS, Dataset.PLACES)
+SUGGESTING = (Dataset.SERVICES, Dataset.SCHOOLS, Dataset.FLOODS, Dataset.PLANS, Dataset.PLACES)
 
 
 @dataclass(frozen=True)

@@ -176,6 +176,10 @@ def _load_floods(delivery: Delivery) -> str:
     return _store(floods.iter_zones(delivery.paths, delivery.communes), delivery)
 
 
+def _load_plans(delivery: Delivery) -> str:
+    return _store(floods.iter_plans(delivery.paths, delivery.communes), delivery)
+
+
 def _load_places(delivery: Delivery) -> str:
     return _store(openstreetmap.iter_places(delivery.paths[0], delivery.communes), delivery)
 
@@ -210,6 +214,7 @@ LOADERS = {
     Dataset.SCHOOLS: _load_schools,
     Dataset.ADDRESSES: _load_addresses,
     Dataset.FLOODS: _load_floods,
+    Dataset.PLANS: _load_plans,
     Dataset.PLACES: _load_places,
     Dataset.STREETS: _load_streets,
 }

@@ -4,6 +4,7 @@ import logging
 import re
 import shutil
 import time
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import timedelta
 from pathlib import Path
@@ -18,6 +19,7 @@ from boucle.foundation.core import clock, ids, wakeup
 from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.server.backups import archive
+from boucle.foundation.territories.basemap import tilefile
 from boucle.foundation.territories.enums import Dataset, LoadStatus
 from boucle.foundation.territories.models import DatasetLoad, Territory
 from boucle.site.setup.datasets import downloads, queries
@@ -28,6 +30,7 @@ from boucle.site.setup.datasets.readers.communes import Communes
 logger = logging.getLogger("boucle.datasets")
 # Not borders, addresses or streets: a download would replace those that were since loaded by a command.
 REVIEWED = (Dataset.RISKS, Dataset.DISASTERS, *queries.SUGGESTING)
+SAME_EXTRACT = {Dataset.STREETS: Dataset.PLACES, Dataset.PLACES: Dataset.STREETS}
 FRESH_FOR = timedelta(days=30)
 PROGRESS_SECONDS = 2
 UPLOAD_WAIT = timedelta(hours=1)
@@ -120,7 +123,31 @@ def _run_load(load: DatasetLoad, progress: _ProgressRecorder) -> str:
             paths = downloads.download(dataset, Client(folder, progress), communes)
         else:
             paths = [get_upload_folder() / load.upload]
-        return loaders.load(loaders.Delivery(dataset, paths, Communes(communes), is_download, progress))
+        summary = loaders.load(loaders.Delivery(dataset, paths, Communes(communes), is_download, progress))
+    if load.upload and load.commune is None:
+        reuse_extract(path=paths[0], loaded=dataset, on_progress=progress)
+    return summary
+
+
+def reuse_extract(*, path: Path, loaded: Dataset, on_progress: Callable[[str], None]) -> str:
+    """Load the places of a file that was given for streets, or the reverse. Return a summary, or "" if it has none.
+
+    A file of places may be a filtered extract, so it replaces no map.
+    """
+    dataset = SAME_EXTRACT.get(loaded)
+    if dataset is None or (dataset == Dataset.STREETS and tilefile.get_path().exists()):
+        return ""
+    communes = list(queries.select_communes()[: downloads.MAX_COMMUNES + 1])
+    if len(communes) > downloads.MAX_COMMUNES:
+        return ""
+    try:
+        with loaders.explain_errors(dataset, is_download=False):
+            summary = loaders.load(loaders.Delivery(dataset, [path], Communes(communes), False, on_progress))
+    except (loaders.NothingFoundError, NotAllowedError):
+        return ""
+    earlier = DatasetLoad.objects.filter(dataset=dataset, commune=None)
+    earlier.filter(status__in=(LoadStatus.FAILED, LoadStatus.EMPTY)).delete()
+    return summary
 
 
 def _describe_nothing(load: DatasetLoad) -> str:
@@ -128,7 +155,7 @@ def _describe_nothing(load: DatasetLoad) -> str:
         return _("The file has nothing about your commune.")
     if load.upload:
         return _("The file has nothing about the communes of this site.")
-    if load.dataset == Dataset.FLOODS:
+    if load.dataset in (Dataset.FLOODS, Dataset.PLANS):
         return _("Not mapped by this publisher. Any address may be exposed.")
     return _("The publisher lists nothing here.")
 

@@ -1,7 +1,6 @@
 """Read GASPAR, the French register of risks and of orders that recognise a natural disaster."""
 
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
 from datetime import date
 
 from boucle.before.town.importing import risk_import
@@ -10,7 +9,7 @@ from boucle.foundation.core.columns import fit
 from boucle.foundation.files.cells import dates
 from boucle.foundation.territories.models import KnownRisk
 from boucle.site.setup.datasets.readers.communes import Communes
-from boucle.site.setup.datasets.readers.rows import Row, UnexpectedDataError, get_text, iter_checked
+from boucle.site.setup.datasets.readers.rows import Row, UnexpectedDataError, get_text, iter_checked, repair_accents
 
 # The API's names, then those of the national file, which have changed over the years.
 COMMUNE, RISK_CODE, RISK_LABEL = (risk_import.GASPAR_HEADERS[name] for name in ("commune", "code", "label"))
@@ -51,7 +50,7 @@ def iter_disasters(rows: Iterable[Row], communes: Communes) -> Iterator[Disaster
             raise UnexpectedDataError
         yield Disaster(
             town=commune,
-            label=fit(Disaster, "label", _repair_accents(label).capitalize()),
+            label=fit(Disaster, "label", repair_accents(label).capitalize()),
             started_on=started_on,
             ended_on=_parse_day(get_text(row, *END)) or started_on,
             published_on=_parse_day(get_text(row, *PUBLICATION)),
@@ -60,10 +59,3 @@ def iter_disasters(rows: Iterable[Row], communes: Communes) -> Iterator[Disaster
 
 def _parse_day(value: str) -> date | None:
     return dates.parse_date(value.partition(" ")[0] if ":" in value else value).value
-
-
-def _repair_accents(label: str) -> str:
-    """Some rows of the national file were encoded twice."""
-    with suppress(UnicodeError):
-        return label.encode("cp1252").decode()
-    return label

@@ -2,6 +2,7 @@
 
 import zipfile
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import Any, BinaryIO
 
@@ -70,3 +71,10 @@ def iter_checked(rows: Iterable[Row], *columns: tuple[str, ...]) -> Iterator[Row
         if not number and any(row.keys().isdisjoint(names) for names in columns):
             raise UnexpectedDataError
         yield row
+
+
+def repair_accents(label: str) -> str:
+    """Some rows of the national files were encoded twice."""
+    with suppress(UnicodeError):
+        return label.encode("cp1252").decode()
+    return label

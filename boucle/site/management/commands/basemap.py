@@ -9,12 +9,14 @@ from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
 from boucle.foundation.territories.basemap import extract, loader, sharing, tilefile
+from boucle.foundation.territories.enums import Dataset
+from boucle.site.setup.datasets.actions import queue
 
 PROGRESS_INTERVAL_SECONDS = 2.0
 
 
 class Command(BaseCommand):
-    help = "Build the street basemap from an OpenStreetMap extract."
+    help = "Build the street basemap from an OpenStreetMap extract, and suggest its places."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="VERB")
@@ -45,6 +47,8 @@ class Command(BaseCommand):
             ) from None
         size = tilefile.get_path().stat().st_size / 1e6
         self.stdout.write(_("Streets loaded: %(count)d tiles, %(size).1f MB.") % {"count": count, "size": size})
+        if summary := queue.reuse_extract(path=path, loaded=Dataset.STREETS, on_progress=self.stdout.write):
+            self.stdout.write(f"{Dataset.PLACES.label}. {summary}")
 
     def print_progress(self, step: str, done: int, whole: int) -> None:
         if time.monotonic() - self.printed_at < PROGRESS_INTERVAL_SECONDS:
