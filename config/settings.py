@@ -298,6 +298,7 @@ BOUCLE = {
     "BACKUP_DIR": ""
     if environment.get_bool("BOUCLE_DEMO")
     else environment.get_str("BOUCLE_COPIES", str(DATA / "copies")),
+    "BACKUP_PUBLIC_KEY": environment.get_str("BOUCLE_BACKUP_PUBLIC_KEY"),
     "EMERGENCY": environment.get_str("BOUCLE_EMERGENCY", "fr"),
     "PUBLISHER": environment.get_str("BOUCLE_PUBLISHER"),
     "CONTACT": environment.get_str("BOUCLE_CONTACT"),

@@ -12,6 +12,8 @@ export OPENBLAS_NUM_THREADS=1
 export PYTEST_ADDOPTS="--durations=20 ${PYTEST_ADDOPTS:-}"
 pytest="$BIN/python -m pytest --dist worksteal -q"
 
+sh tests/unpack.sh age age
+
 if [ "$tier" = quick ]; then
     sh tests/browser.sh
     # shellcheck disable=SC2046  # split into one argument per path

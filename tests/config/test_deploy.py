@@ -2,8 +2,10 @@
 
 import os
 import re
+import sys
 from types import SimpleNamespace
 
+import pyrage
 import pytest
 from django.core.management import CommandError, call_command
 
@@ -36,6 +38,29 @@ def test_other_settings_are_kept_and_so_is_the_previous_file(data):
     assert values["BOUCLE_COPIES"] == str(data.parent / "backups")
     assert (data / "boucle.env").stat().st_mode & 0o077 == 0
     assert [file.read_text() for file in data.glob("boucle.env.*")] == [before]
+
+
+def test_the_private_key_is_printed_once_and_stored_nowhere(data, settings, capsys):
+    deploy("mairie.example", "--encrypt")
+    [key] = re.findall(r"^AGE-SECRET-KEY-.*", capsys.readouterr().out, re.M)
+    public_key = environment.read_env_file(data / "boucle.env")["BOUCLE_BACKUP_PUBLIC_KEY"]
+    assert public_key == str(pyrage.x25519.Identity.from_str(key).to_public())
+    settings.BOUCLE = {**settings.BOUCLE, "BACKUP_PUBLIC_KEY": public_key}  # as the next command reads it
+    deploy("mairie.example", "--encrypt")
+    deploy("mairie.example")
+    assert "AGE-SECRET-KEY" not in capsys.readouterr().out
+    assert list(data.glob("boucle.env.*")) == []  # it did not change
+    assert [file for file in data.parent.rglob("*") if file.is_file() and key in file.read_text()] == []
+
+
+def test_a_key_that_could_not_be_printed_is_not_used(data, monkeypatch):
+    def fail():
+        raise BrokenPipeError
+
+    with monkeypatch.context() as patch, pytest.raises(BrokenPipeError):
+        patch.setattr(sys, "stdout", SimpleNamespace(write=len, flush=fail))
+        deploy("mairie.example", "--encrypt")
+    assert list(data.iterdir()) == []
 
 
 @pytest.mark.parametrize(

@@ -51,7 +51,9 @@ def machine(tmp_path, settings, monkeypatch):
         (root / name).mkdir(parents=True)
     settings.DATA = root / "data"
     monkeypatch.setattr(deployment, "HIDDEN_FOLDERS", ())  # a test has only temporary folders
-    call_command("deploy", proxies.DOMAIN, backups=root / "backups", static_copy=root / "public", port=free_port())
+    call_command(
+        "deploy", proxies.DOMAIN, backups=root / "backups", static_copy=root / "public", port=free_port(), encrypt=True
+    )
     return root
 
 
@@ -137,7 +139,7 @@ def test_the_links_of_an_alert_work_behind_both_proxies_once_boucle_has_stopped(
             wait_for(lambda: gateway.sent and LOUD in inbox.text, PATIENCE_SECONDS)
             pages = [home, *machine.glob("public/t/*/index.html"), *machine.glob("public/t/*/alerts/index.html")]
             wait_for(lambda: all(LOUD in page.read_text() for page in pages), PATIENCE_SECONDS)
-            wait_for(lambda: list(machine.glob("backups/*.tar.gz")), PATIENCE_SECONDS)
+            wait_for(lambda: list(machine.glob("backups/*.tar.gz.age")), PATIENCE_SECONDS)
             outcome = machine / "data/static-copy-outcome"
             wait_for(outcome.exists, PATIENCE_SECONDS)
             assert outcome.read_text() == ""

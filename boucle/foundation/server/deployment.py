@@ -12,7 +12,7 @@ from django.conf import settings
 from django.db import connection
 from django.utils.translation import gettext as _
 
-from boucle.foundation.server.backups import archive
+from boucle.foundation.server.backups import age, archive
 
 FILE_NAMES = ("boucle.service", "Caddyfile", "nginx.conf")
 PACKAGED_FOLDER = Path(__file__).parent / "data" / "deploy"  # filled by setup.py
@@ -32,6 +32,7 @@ class Deployment:
     backups: Path
     static_copy: Path
     port: int
+    public_key: str = ""  # encrypts the backups
 
 
 def parse_domain(typed: str) -> str:
@@ -47,8 +48,7 @@ def parse_domain(typed: str) -> str:
 
 
 def write_files(deployment: Deployment) -> list[Path]:
-    """Write the unit, both proxies' configurations and the matching settings, all in the data folder."""
-    _validate(deployment)
+    """Write the unit, both proxies' configurations and the matching settings, in the data folder. Validate first."""
     data = Path(settings.DATA)
     contents = {data / "deploy" / name: _render(name, deployment) for name in FILE_NAMES}
     settings_file = data / archive.SETTINGS_FILE
@@ -63,7 +63,7 @@ def read_shipped_file(name: str) -> str:
     return (folder / name).read_text(encoding="utf-8")
 
 
-def _validate(deployment: Deployment) -> None:
+def validate(deployment: Deployment) -> None:
     if deployment.port not in UNPRIVILEGED_PORTS:
         raise DeploymentError(_("Choose a port between 1024 and 65535."))
     public = deployment.static_copy
@@ -132,10 +132,9 @@ def _merge_settings(file: Path, deployment: Deployment) -> str:
         "BOUCLE_COPIES": deployment.backups,
         "BOUCLE_STATIC_COPY": deployment.static_copy,
     }
-    lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
-    kept = [line for line in lines if line.partition("=")[0].strip() not in values]
-    added = [f"{name}={value}" for name, value in values.items()]
-    return "\n".join([*added, *kept, ""])
+    if deployment.public_key:
+        values[age.SETTING] = deployment.public_key
+    return archive.merge_settings(file, values)
 
 
 def _write_keeping_previous(file: Path, content: str) -> None:

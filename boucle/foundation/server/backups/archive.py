@@ -10,7 +10,7 @@ import sqlite3
 import tarfile
 import tempfile
 import zlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from typing import Any
@@ -55,6 +55,14 @@ def format_filesystem_error(error: OSError) -> str:
 
 def format_file_size(path: Path) -> str:
     return _("%(size)s MB") % {"size": formats.number_format(path.stat().st_size / 1e6, 1)}
+
+
+def merge_settings(file: Path, values: Mapping[str, object]) -> str:
+    """Return the text of a settings file, with these values set."""
+    lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
+    kept = [line for line in lines if line.partition("=")[0].strip() not in values]
+    added = [f"{name}={value}" for name, value in values.items()]
+    return "\n".join([*added, *kept, ""])
 
 
 @contextmanager

@@ -12,24 +12,27 @@ from django.db import OperationalError, connection
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock
-from boucle.foundation.server.backups import archive, postgresql, sqlite, staging, tables
+from boucle.foundation.server.backups import age, archive, postgresql, sqlite, staging, tables
 from boucle.foundation.server.backups.archive import BackupError
 from boucle.foundation.territories.basemap import sharing
 
 
-def create_backup(*, target: Path) -> dict[str, Any]:
-    """Write a backup as a .tar.gz readable only by its owner, and return its manifest.
+def create_backup(*, target: Path, scratch: Path | None = None, also_for: age.Keys = ()) -> dict[str, Any]:
+    """Write a backup readable only by its owner, and return its manifest.
 
-    All temporary files go beside the target, so a backup to another disk works when the data disk is full.
+    If the site has a public key, encrypt it for that key and those of `also_for`. Its clear temporary files then go in
+    `scratch` or the data folder. Otherwise they go beside the target, which works when the data disk is full.
     """
-    with _readable_database(target.parent):
-        return _write_backup(target)
+    public_keys = [age.get_public_key(), *also_for] if age.is_enabled() else []
+    scratch = (scratch or Path(settings.DATA)) if public_keys else target.parent
+    with _readable_database(scratch):
+        return _write_backup(target, scratch, public_keys)
 
 
-def verify_backup(*, source: Path, scratch: Path | None = None) -> dict[str, Any]:
+def verify_backup(*, source: Path, scratch: Path | None = None, keys: age.Keys = ()) -> dict[str, Any]:
     """Extract and check a backup in a temporary folder of `scratch`, which defaults to the data folder."""
     with archive.temporary_folder(scratch or Path(settings.DATA)) as folder:
-        return archive.extract_and_verify(source, folder)
+        return age.open_backup(source, folder, keys)
 
 
 @contextmanager
@@ -47,12 +50,12 @@ def _readable_database(scratch: Path) -> Iterator[None]:
         yield
 
 
-def _write_backup(target: Path) -> dict[str, Any]:
+def _write_backup(target: Path, scratch: Path, public_keys: list[str]) -> dict[str, Any]:
     names = tables.list_content_tables()
     if not names:
         raise BackupError(_("There is nothing to back up yet: the database is empty."))
     target.parent.mkdir(parents=True, exist_ok=True)
-    with archive.temporary_folder(target.parent) as folder:
+    with archive.temporary_folder(scratch) as folder:
         engine = sqlite if connection.vendor == "sqlite" else postgresql
         facts = {"engine": connection.vendor, "made_at": clock.now().isoformat(), "version": metadata.version("boucle")}
         facts |= engine.dump_database(folder, names)
@@ -61,7 +64,19 @@ def _write_backup(target: Path) -> dict[str, Any]:
         for name in (archive.SETTINGS_FILE, archive.BASEMAP_FILE):
             if (Path(settings.DATA) / name).exists():
                 shutil.copyfile(Path(settings.DATA) / name, folder / name)
+        _record_public_key(folder / archive.SETTINGS_FILE)
         packed = archive.create_archive(folder, facts)
-        manifest = verify_backup(source=packed, scratch=target.parent)
-        packed.replace(target)
+        manifest = verify_backup(source=packed, scratch=scratch)
+        if public_keys:
+            age.encrypt(packed, target, public_keys)
+        else:
+            packed.replace(target)
     return manifest
+
+
+def _record_public_key(settings_file: Path) -> None:
+    """A new server must go on encrypting, even if this one has its key from the environment."""
+    if not age.is_enabled():
+        return
+    merged = archive.merge_settings(settings_file, {age.SETTING: age.get_public_key()})
+    settings_file.write_text(merged, encoding="utf-8")

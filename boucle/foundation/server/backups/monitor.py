@@ -12,7 +12,7 @@ from boucle.foundation.core import background, clock
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.messages.actions.notifier import Email, notify
 from boucle.foundation.personal_data.models import Ending
-from boucle.foundation.server.backups import failures, journal, restore, retention, state
+from boucle.foundation.server.backups import age, dump, failures, journal, restore, retention, state
 from boucle.foundation.server.models import StoredSetting
 from boucle.foundation.territories.models import Territory
 
@@ -56,8 +56,19 @@ def _is_rehearsal_due(latest: retention.Backup) -> bool:
 
 
 def _rehearse(backup: retention.Backup) -> None:
-    failures.attempt(failures.REHEARSAL, partial(restore.rehearse, source=backup.path))
+    work = partial(restore.rehearse, source=backup.path)
+    if age.is_encrypted(backup.path):
+        backup = retention.Backup(retention.build_backup_path(retention.NIGHTLY), retention.NIGHTLY, clock.now())
+        work = partial(_rehearse_new_backup, backup.path)
+    failures.attempt(failures.REHEARSAL, work)
     StoredSetting.objects.update_or_create(name=state.REHEARSED, defaults={"value": backup.made_at.isoformat()})
+
+
+def _rehearse_new_backup(path: Path) -> None:
+    """The server cannot open its encrypted backups, so make one that also opens with a key that is never stored."""
+    private_key, public_key = age.generate_keys()
+    dump.create_backup(target=path, also_for=[public_key])
+    restore.rehearse(source=path, keys=[private_key])
 
 
 @site_language()

@@ -23,7 +23,17 @@ from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.personal_data.models import Ending
 from boucle.foundation.server import events
 from boucle.foundation.server.actions import restores, sequences
-from boucle.foundation.server.backups import archive, journal, postgresql, retention, sqlite, staging, state, tables
+from boucle.foundation.server.backups import (
+    age,
+    archive,
+    journal,
+    postgresql,
+    retention,
+    sqlite,
+    staging,
+    state,
+    tables,
+)
 from boucle.foundation.server.backups.archive import BackupError
 from boucle.foundation.server.models import Heartbeat, StoredSetting
 from boucle.foundation.server.queries import servers, stored_settings
@@ -52,12 +62,12 @@ class RestoreResult:
 
 
 def restore_backup(
-    *, source: Path, has_laptop: bool = False, on_progress: progress.Callback = progress.ignore
+    *, source: Path, keys: age.Keys = (), has_laptop: bool = False, on_progress: progress.Callback = progress.ignore
 ) -> RestoreResult:
     """Verify, migrate and restore a backup. If this raises BackupError, nothing has changed."""
     with archive.temporary_folder(Path(settings.DATA)) as folder:
         on_progress(_("1/5 Verifying the backup…"))
-        manifest = archive.extract_and_verify(source, folder)
+        manifest = age.open_backup(source, folder, keys)
         made_at = datetime.fromisoformat(manifest["made_at"])
         ended, known_until = _collect_endings(source, folder, made_at)
         if Ending._meta.db_table not in manifest["rows"]:  # its release recorded none
@@ -86,10 +96,10 @@ def restore_backup(
     )
 
 
-def rehearse(*, source: Path) -> None:
+def rehearse(*, source: Path, keys: age.Keys = ()) -> None:
     """Read a stored backup back, and load every row into a scratch SQLite database. Raise if that fails."""
     with archive.temporary_folder(Path(settings.DATA)) as folder:
-        manifest = archive.extract_and_verify(source, folder)
+        manifest = age.open_backup(source, folder, keys)
         if manifest["engine"] == "postgresql":
             staging.convert_to_sqlite(
                 folder, manifest, staging.read_applied_migrations(folder, manifest), progress.ignore

@@ -14,7 +14,7 @@ from django.db import DatabaseError
 from django.utils import timezone
 
 from boucle.foundation.core import background, clock
-from boucle.foundation.server.backups import archive, dump, failures, tables
+from boucle.foundation.server.backups import age, archive, dump, failures, tables
 from boucle.foundation.server.backups.archive import BackupError
 
 logger = logging.getLogger("boucle.copies")
@@ -22,7 +22,7 @@ THREAD_NAME = "copies"
 BACKUP_HOUR = 3  # in the site's time zone
 CHECK_INTERVAL_SECONDS = 900
 NIGHTLY, UPGRADE, RESTORE = "boucle", "before-upgrade", "before-restore"
-FILE_NAME = re.compile(rf"({NIGHTLY}|{UPGRADE}|{RESTORE})-(\d{{4}}-\d\d-\d\d-\d{{6}})\.tar\.gz")
+FILE_NAME = re.compile(rf"({NIGHTLY}|{UPGRADE}|{RESTORE})-(\d{{4}}-\d\d-\d\d-\d{{6}})\.tar\.gz(\.age)?")
 TIMESTAMP_FORMAT = "%Y-%m-%d-%H%M%S"
 STALE_TEMP_AGE = timedelta(days=1)  # older temporary folders were left by a killed process
 
@@ -62,9 +62,14 @@ def list_backups() -> list[Backup]:
     return sorted(backups, key=lambda backup: backup.made_at, reverse=True)
 
 
+def list_unencrypted() -> list[Path]:
+    paths = [backup.path for backup in list_backups()]
+    return [path for path in paths if path.suffix != age.SUFFIX and not age.is_encrypted(path)]
+
+
 def build_backup_path(reason: str) -> Path:
     directory = get_backup_folder() or Path(settings.DATA) / "copies"
-    return directory / f"{reason}-{timezone.localtime(clock.now()).strftime(TIMESTAMP_FORMAT)}.tar.gz"
+    return directory / f"{reason}-{timezone.localtime(clock.now()).strftime(TIMESTAMP_FORMAT)}{age.get_extension()}"
 
 
 def start_if_due() -> bool:
@@ -93,6 +98,7 @@ def create_nightly_backup() -> Path | None:
     def back_up() -> None:
         dump.create_backup(target=path)
         _prune_backups()
+        _encrypt_older_backups()
 
     return path if failures.attempt(failures.BACKUP, back_up) else None
 
@@ -100,6 +106,7 @@ def create_nightly_backup() -> Path | None:
 def create_pre_restore_backup() -> Path | None:
     if get_backup_folder() is None:
         return None
+    age.get_public_key()  # a mistyped one stops the restore, which would go on without this backup
     path = build_backup_path(RESTORE)
     try:
         if not tables.has_user_data():
@@ -131,6 +138,18 @@ def _prune_backups() -> None:
     for leftover in directory.glob(f"{archive.TEMP_PREFIX}*") if directory else ():
         if leftover.stat().st_mtime < (now - STALE_TEMP_AGE).timestamp():
             shutil.rmtree(leftover, ignore_errors=True)
+
+
+def _encrypt_older_backups() -> None:
+    """Those from before encryption hold the same secret key, and would be kept for a year."""
+    if not age.is_enabled():
+        return
+    for path in list_unencrypted():
+        try:
+            age.encrypt(path, path.with_name(path.name + age.SUFFIX), [age.get_public_key()])
+            path.unlink()
+        except OSError:  # tonight's backup is good, and `boucle doctor` counts those left
+            logger.warning("older backup not encrypted", exc_info=True)
 
 
 def _select_retained(backups: Iterable[Backup]) -> set[Path]:

@@ -1,5 +1,6 @@
 """How the backups stand, for `boucle doctor`, `/ready` and the state page."""
 
+from collections.abc import Callable
 from datetime import datetime, timedelta
 
 from django.conf import settings
@@ -7,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting
-from boucle.foundation.server.backups import failures, retention
+from boucle.foundation.server.backups import age, archive, failures, retention
 from boucle.foundation.server.findings import Finding
 from boucle.foundation.server.models import StoredSetting
 from boucle.foundation.server.queries import stored_settings
@@ -32,6 +33,26 @@ def get_unchecked_since() -> datetime | None:
 def find_problem() -> Finding | None:
     finding = diagnose_backups()
     return finding if finding.level == "problem" else None
+
+
+def list_checks() -> list[Callable[[], Finding]]:
+    if retention.get_backup_folder() is None:
+        return [diagnose_backups, diagnose_restore]
+    return [diagnose_backups, diagnose_encryption, diagnose_restore]
+
+
+def diagnose_encryption() -> Finding:
+    try:
+        public_key = age.get_public_key()
+    except archive.BackupError as error:
+        return Finding("problem", str(error), _("No backup is made until BOUCLE_BACKUP_PUBLIC_KEY is corrected."))
+    if not public_key:
+        what = _("Backups are not encrypted: whoever gets one can read all personal data")
+        return Finding("advice", what, _("Run boucle deploy with --encrypt, then restart the site."))
+    if unencrypted := retention.list_unencrypted():
+        what = _("Backups not yet encrypted: %(count)d") % {"count": len(unencrypted)}
+        return Finding("advice", what, _("They will be tonight, if the site was restarted and owns these files."))
+    return Finding("ok", _("Backups are encrypted"))
 
 
 def diagnose_backups() -> Finding:

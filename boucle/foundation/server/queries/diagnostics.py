@@ -86,7 +86,7 @@ def run_diagnostics() -> Iterator[Finding]:
         checks += [diagnose_sqlite_version] if connection.vendor == "sqlite" else []
         checks += [diagnose_integrity]
         if tables.level == "ok":
-            checks += [backups_state.diagnose_backups, backups_state.diagnose_restore]
+            checks += backups_state.list_checks()
             checks += [
                 diagnose_proxy,
                 diagnose_territories,

@@ -36,7 +36,10 @@ def backup_list(request: HttpRequest) -> HttpResponse:
             messages.success(request, _("Backup created and verified."))
         return redirect("site:backups")
     backups = [(backup, archive.format_file_size(backup.path)) for backup in retention.list_backups()]
-    context = {"backups": backups, "is_enabled": is_enabled, "problem": state.find_problem()}
+    advice = _("These backups are encrypted: restoring one needs the private key, which is not on the server.")
+    if retention.list_unencrypted():
+        advice = _("A backup holds personal data and passwords: keep it in a safe place.")
+    context = {"backups": backups, "is_enabled": is_enabled, "problem": state.find_problem(), "advice": advice}
     return render(request, "site/setup/backups.html", context)
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 from django.conf import settings
 
 from boucle.foundation.core import clock
-from boucle.foundation.server.backups import archive, dump, staging
+from boucle.foundation.server.backups import age, archive, dump, staging
 from boucle.standby.copies import actions as copies_actions
 from boucle.standby.laptop import state
 
@@ -17,7 +17,7 @@ RETENTION = timedelta(days=30)
 
 def back_up_database() -> None:
     state.adopt_site_settings(state.load())
-    dump.create_backup(target=state.get_path(FOLDER) / f"laptop-{clock.now():%Y-%m-%d-%H%M%S-%f}.tar.gz")
+    dump.create_backup(target=state.get_path(FOLDER) / f"laptop-{clock.now():%Y-%m-%d-%H%M%S-%f}{age.get_extension()}")
 
 
 def back_up_copy() -> None:

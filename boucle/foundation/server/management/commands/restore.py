@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy, ngettext
 from boucle.foundation.core import formatting, progress
 from boucle.foundation.server.backups import restore, retention, state
 from boucle.foundation.server.backups.archive import BackupError, format_file_size, format_filesystem_error
+from boucle.foundation.server.management import private_keys
 
 REASON_LABELS = {
     retention.NIGHTLY: gettext_lazy("usual backup"),
@@ -42,6 +43,7 @@ class Command(BaseCommand):
         parser.add_argument("file", type=Path, nargs="?", help="omit it to list the stored backups")
         parser.add_argument("--yes", action="store_true", help="confirm that the current data will be replaced")
         parser.add_argument("--laptop", action="store_true", help="the standby laptop was paired after this backup")
+        private_keys.add_option(parser)
 
     def handle(self, *args: Any, **options: Any) -> None:
         if options["file"] is None:
@@ -51,6 +53,7 @@ class Command(BaseCommand):
         try:
             restored = restore.restore_backup(
                 source=options["file"].resolve(),
+                keys=private_keys.load(options["key"], options["file"]),
                 has_laptop=options["laptop"],
                 on_progress=progress.print_to(self.stdout),
             )
