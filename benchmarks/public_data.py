@@ -56,6 +56,7 @@ def build_answers() -> Any:
         services=[publishers.service(CODE, kind, kind, "01 99 00 00 01") for kind in ("mairie", "prefecture")],
         schools=[publishers.school(CODE, f"093000{each}A", f"École {each}", LAT, LON) for each in range(4)],
         floods=[build_shape(each) for each in range(SHAPES)],
+        plans=[publishers.rectangle(LAT, LON, LAT + 0.01, LON + 0.01, suptype="pm1", nomsuplitt="PPRi")],
         places=[
             publishers.place(each, LAT + each / 9000, LON, tourism="camp_site", name=f"C{each}") for each in range(80)
         ],
@@ -75,10 +76,12 @@ def main() -> None:
     ground.setup_database("public_data", fresh=True)
     from boucle.foundation.territories.enums import Dataset, LoadStatus
     from boucle.foundation.territories.models import DatasetLoad, Territory
+    from boucle.site.setup.datasets import client
     from boucle.site.setup.datasets.actions import queue
     from tests.factories import contributions, publishers, web
 
     Territory.objects.filter(pk=contributions.commune().pk).update(code=CODE, lat=LAT, lon=LON, is_open=True)
+    client.DEFAULT_WAIT_SECONDS = 0  # the local Overpass is always busy at first
     with publishers.serve(build_answers()) as server:
         server.pages[f"{publishers.PATHS['french addresses']}/adresses-93.csv.gz"] = web.Reply(addresses)
         samples: list[float] = []
@@ -91,7 +94,7 @@ def main() -> None:
         seconds = time.perf_counter() - started
     if failed := list(DatasetLoad.objects.exclude(status=LoadStatus.DONE).values_list("dataset", "message")):
         raise SystemExit(f"Not loaded: {failed}")
-    figures.report("nine sources loaded", seconds, "s", at_most=MAX_SECONDS)
+    figures.report("ten sources loaded", seconds, "s", at_most=MAX_SECONDS)
     figures.report("peak memory, with the parsers and the local server", max(samples), "MiB", at_most=MAX_MEBIBYTES)
 
 

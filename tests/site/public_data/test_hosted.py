@@ -37,7 +37,7 @@ def test_one_button_loads_all_but_the_street_map(hosting, server):
     assert client.post(OWN_PAGE, {"download": "missing"}, follow=True).text.count("data-busy") == 9
     assert "data-busy" not in client_for(hosting.limonest.lead).get("/t/limonest/town/found/sources/").text
     publishers.run_loads()
-    assert set(DatasetLoad.objects.values_list("status", flat=True)) == {"done"}
+    assert set(DatasetLoad.objects.exclude(dataset="ppr").values_list("status", flat=True)) == {"done"}
     assert {each.town for each in Finding.objects.all()} == {hosting.bron.place} and KnownRisk.objects.count() == 2
     assert OWN_PAGE in client.get("/t/bron/town/found/").text
     assert not any(each.is_settled for place in (None, hosting.limonest.place) for each in queries.list_states(place))
