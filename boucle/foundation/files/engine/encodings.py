@@ -12,6 +12,8 @@ from dataclasses import dataclass
 from itertools import islice
 from typing import BinaryIO
 
+from boucle.foundation.files.engine.table import UnreadableFileError
+
 BOMS = (
     (codecs.BOM_UTF8, "utf-8-sig"),
     (codecs.BOM_UTF32_LE, "utf-32"),
@@ -21,6 +23,7 @@ BOMS = (
 )
 WINDOWS = "cp1252"
 LEGACY_ENCODINGS = ("mac_roman", "cp850")
+MAX_LINE_CHARACTERS = 16 << 20  # a cell may hold a whole outline
 CHUNK_BYTES = 256 * 1024
 PLAUSIBLE_CHARACTERS = frozenset("éèàêçôûîâùëïüöäœæÉÈÀÊÇÔÎÂËÏÜÖŒßñáíóúãõ’‘“”«»°–—€…•·²³©®\u00a0")
 COMMON_CHARACTERS = frozenset("éèàêçôûîâùëïœ’«»° ")
@@ -124,6 +127,8 @@ def decode_lines(file: BinaryIO, encoding: str) -> Iterator[str]:
         if is_utf8 and not text.isascii() and STRAY_BYTE.search(text):
             text = text.translate(FROM_WINDOWS)
         *complete_lines, rest = (rest + text).split("\n")
+        if len(rest) > MAX_LINE_CHARACTERS:
+            raise UnreadableFileError("memory")
         yield from (line + "\n" for line in complete_lines)
         if not chunk:
             break

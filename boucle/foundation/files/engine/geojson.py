@@ -11,13 +11,14 @@ from typing import Any, BinaryIO
 
 from shapely.geometry import shape
 
-from boucle.foundation.core import isolation
+from boucle.foundation.core import isolation, unpacking
 from boucle.foundation.core.errors import TranslatableError
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.engine import encodings
 from boucle.foundation.files.engine.table import Row
 
 LAT, LON = "lat", "lon"
+MAX_JSON_BYTES = 300_000_000  # it is parsed in memory
 GZIP_MAGIC = b"\x1f\x8b"
 SURROGATE = re.compile(r"\\u[dD][89a-fA-F]")
 NOT_GEOJSON = _("This is not valid GeoJSON. Convert a Shapefile or KML file to GeoJSON first, for example with QGIS.")
@@ -33,6 +34,8 @@ def iter_features(file: BinaryIO) -> Iterator[dict[str, Any]]:
     """Yield the features of a collection, a single feature or a bare geometry. Call it under `isolation`."""
     try:
         yield from _walk_features(load_json(file))
+    except isolation.IsolationError:
+        raise
     except (ValueError, RecursionError, OSError, EOFError, zlib.error) as error:
         raise TranslatableError(NOT_GEOJSON) from error
 
@@ -54,6 +57,7 @@ def _walk_features(node: Any) -> Iterator[dict[str, Any]]:
 
 def load_json(file: BinaryIO) -> Any:
     """Parse a JSON file in any encoding, gzipped or not."""
+    unpacking.check_size(file, MAX_JSON_BYTES)
     if file.read(2) == GZIP_MAGIC:
         file = io.BytesIO(gzip.decompress(GZIP_MAGIC + file.read()))
     return parse_json(encodings.decode(file))

@@ -27,6 +27,7 @@ from boucle.foundation.files.engine.documents.archives import ARCHIVE_ERRORS
 from boucle.foundation.files.engine.table import Note, Row, Table, UnreadableFileError, convert_isolation_errors
 
 MAX_FILE_BYTES = 256 * 1024 * 1024
+MAX_UNPACKED_BYTES = 1 << 30  # a workbook's XML is several times longer than its text
 # JSON, XML and archives are parsed in memory, where they take many times their size on disk.
 MAX_IN_MEMORY_BYTES, MAX_NODES = 96 * 1024 * 1024, 4_000_000
 MAX_TABLE_BYTES = 40 << 20  # of rows in memory, for a caller that keeps them all
@@ -286,6 +287,8 @@ def _extract_single_file(file: BinaryIO) -> BinaryIO | None:
         members = [
             each for each in archive.infolist() if not each.is_dir() and not each.filename.startswith("__MACOSX")
         ]
+        if sum(each.file_size for each in members) > MAX_UNPACKED_BYTES:
+            raise UnreadableFileError("memory")
         extracted = [each for each in members if each.filename.lower().endswith(".kml")] or members
         if not members or (len(members) > 1 and extracted == members):
             return None

@@ -16,9 +16,13 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import IO
 
+from boucle.foundation.core import unpacking
+from boucle.foundation.core.isolation import IsolationError
+
 # RuntimeError: encrypted ZIP.
 DAMAGED_FILE_ERRORS = (OSError, EOFError, zlib.error, zipfile.BadZipFile, RuntimeError, csv.Error)
-MAX_HEADER_LENGTH = 10_000  # so that a file without line breaks is not read whole
+MAX_ROW_LENGTH = 100_000  # so that a file without line breaks is not read whole
+MIN_ROW_LENGTH = 50  # what a shorter row counts for, as it takes as long to read
 MAX_LINES_BEFORE_HEADER = 10
 NO_NUMBER = "99999"  # marks a lieu-dit in a Base Adresse Locale
 
@@ -73,7 +77,7 @@ Row = tuple[str, str, str, str, tuple[str, ...], str, str, str, str]
 
 
 def read_addresses(path: Path) -> tuple[Format, Iterator[Row]]:
-    """Return a file's format and rows; AddressFileError may also be raised during iteration."""
+    """Return a file's format and rows; AddressFileError and, past a limit, IsolationError may come later."""
     rows = _read_lines(path)
     names = next(rows)
     file_format = _list_formats(names)[0]
@@ -88,7 +92,7 @@ def _find_header(file: IO[str], path: Path) -> tuple[list[str], str]:
     """Read up to a known header, past any title, and return its names and its separator."""
     reason = "empty"
     for _index in range(MAX_LINES_BEFORE_HEADER + 1):
-        line = file.readline(MAX_HEADER_LENGTH)
+        line = file.readline(MAX_ROW_LENGTH)
         separator = max(";,\t", key=line.count)
         cells = next(csv.reader([line], delimiter=separator), [])
         names = ["_".join(cell.strip(' "').lower().split()) for cell in cells]
@@ -103,11 +107,28 @@ def _read_lines(path: Path) -> Iterator[list[str]]:
         with _open_text(path) as file:
             names, separator = _find_header(file, path)
             yield names
-            yield from csv.reader(file, delimiter=separator, skipinitialspace=True)
+            yield from _read_bounded(file, separator, unpacking.compute_limit(path.stat().st_size))
     except (FileNotFoundError, IsADirectoryError):
         raise AddressFileError(path, "missing") from None
     except DAMAGED_FILE_ERRORS:
         raise AddressFileError(path, "damaged") from None
+
+
+def _read_bounded(file: IO[str], separator: str, limit: int) -> Iterator[list[str]]:
+    length = 0  # of the current row, which quotes may spread over several lines
+
+    def iter_lines() -> Iterator[str]:
+        nonlocal length
+        while line := file.readline(MAX_ROW_LENGTH):
+            length += len(line)
+            if length >= MAX_ROW_LENGTH or length > limit:
+                raise IsolationError("limit")
+            yield line
+
+    for row in csv.reader(iter_lines(), delimiter=separator, skipinitialspace=True):
+        limit -= max(length, MIN_ROW_LENGTH)
+        length = 0
+        yield row
 
 
 @contextmanager

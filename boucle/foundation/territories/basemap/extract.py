@@ -8,7 +8,7 @@ import osmium
 import shapely
 from django.conf import settings
 
-from boucle.foundation.core import tiles
+from boucle.foundation.core import tiles, unpacking
 from boucle.foundation.territories.basemap import kinds
 from boucle.foundation.territories.basemap.traces import TraceCollector, Traces
 
@@ -24,6 +24,8 @@ class InvalidExtractError(ValueError):
 
 
 def open_extract(path: Path) -> osmium.FileProcessor:
+    with path.open("rb") as file:
+        unpacking.check_size(file, unpacking.compute_limit(path.stat().st_size))
     storage = "sparse_file_array" if path.stat().st_size > ON_DISK_THRESHOLD_BYTES else "flex_mem"
     return osmium.FileProcessor(str(path)).with_locations(storage)
 

@@ -11,6 +11,7 @@ import shapely
 
 from boucle.foundation.core import tiles
 from boucle.foundation.core.errors import TranslatableError
+from boucle.foundation.core.isolation import IsolationError
 from boucle.foundation.files.engine import geojson
 from boucle.foundation.territories.basemap import extract, kinds
 from boucle.foundation.territories.basemap.kinds import Kind
@@ -58,6 +59,8 @@ def read_streets(path: Path, area: tiles.Box | None) -> Traces:
 def _read_features(path: Path) -> Iterator[dict[str, Any]]:
     try:
         return geojson.read_features(path)
+    except IsolationError:
+        raise
     except (OSError, TranslatableError) as error:
         raise extract.InvalidExtractError(path.name) from error
 

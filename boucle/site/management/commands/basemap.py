@@ -8,6 +8,7 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core.isolation import IsolationError
 from boucle.foundation.territories.basemap import extract, loader, sharing, tilefile
 from boucle.foundation.territories.enums import Dataset
 from boucle.site.setup.datasets.actions import queue
@@ -36,6 +37,8 @@ class Command(BaseCommand):
         except OSError as error:
             params = {"path": error.filename or path, "why": error.strerror}
             raise CommandError(_("The file %(path)s cannot be read: %(why)s.") % params) from None
+        except IsolationError as error:
+            raise CommandError(_(error.message)) from None
         except extract.InvalidExtractError:
             raise CommandError(
                 _("%(path)s is not a complete OpenStreetMap extract (.osm.pbf or .osm). The map is unchanged.")

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.foundation.core import progress
+from boucle.foundation.core.isolation import IsolationError
 from boucle.foundation.territories.addresses import actions as addresses_actions
 from boucle.foundation.territories.addresses import files
 
@@ -31,6 +32,8 @@ class Command(BaseCommand):
             report = addresses_actions.load_addresses(
                 paths=options["files"], on_progress=self.print_progress, on_refresh=progress.print_to(self.stdout)
             )
+        except IsolationError as error:
+            raise CommandError(_(error.message)) from None
         except files.AddressFileError as error:
             raise CommandError(_format_file_error(error)) from None
         except addresses_actions.NoKnownCommuneError as error:

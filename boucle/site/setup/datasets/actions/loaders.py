@@ -82,6 +82,8 @@ def explain_errors(dataset: Dataset, *, is_download: bool) -> Iterator[None]:
 def _describe_error(error: Exception, dataset: Dataset, *, is_download: bool) -> str:
     if isinstance(error, isolation.IsolationError) and error.code != "failed":
         return _(error.message)
+    if isinstance(error, files.UnreadableFileError) and error.code in ("heavy", "memory", "long"):
+        return _(isolation.ERROR_MESSAGES["limit"])
     if is_download:
         return _("The service’s answer is incomplete, or its format has changed. Try again later, or upload a file.")
     if isinstance(error, TranslatableError) and error.message == PROJECTED:
@@ -128,7 +130,7 @@ def _check_neighbours(commune_ids: set[int]) -> None:
 
 
 def _iter_borders(path: Path) -> Iterator[dict[str, Any]]:
-    if path.stat().st_size > rows.MAX_JSON_BYTES:
+    if path.stat().st_size > geojson.MAX_JSON_BYTES:
         raise isolation.IsolationError("limit")
     for feature in geojson.read_features(path):
         properties = feature["properties"]

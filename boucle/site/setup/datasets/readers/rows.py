@@ -9,9 +9,9 @@ from typing import Any, BinaryIO
 from boucle.foundation import files
 from boucle.foundation.core import isolation, text
 from boucle.foundation.files.engine import geojson
+from boucle.foundation.files.engine.readers import MAX_FILE_BYTES
 
 Row = dict[str, Any]
-MAX_JSON_BYTES = 300_000_000  # JSON is parsed in memory
 ENVELOPES = ("results", "records", "data", "elements", "features")
 
 
@@ -27,7 +27,7 @@ def is_json(path: Path) -> bool:
 def iter_rows(path: Path, member: str = "") -> Iterator[Row]:
     """Yield rows whose keys are normalised headers. `member` is part of the name of the file to read in an archive."""
     if is_json(path):
-        if path.stat().st_size > MAX_JSON_BYTES:
+        if path.stat().st_size > geojson.MAX_JSON_BYTES:
             raise isolation.IsolationError("limit")
         with path.open("rb") as file:
             yield from isolation.MAP_DATA.stream(parse_json_rows, file)
@@ -43,6 +43,8 @@ def _open_table(path: Path, member: str) -> Any:
     if member and zipfile.is_zipfile(path):
         archive = zipfile.ZipFile(path)
         if name := next((each for each in archive.namelist() if member in each.lower()), None):
+            if archive.getinfo(name).file_size > MAX_FILE_BYTES:
+                raise isolation.IsolationError("limit")
             return archive.open(name)
     return path.open("rb")
 
