@@ -1,19 +1,26 @@
-"""A conflict about a row that the site does not have."""
+"""What is a conflict with the laptop, and how it is shown and settled."""
 
 from uuid import uuid4
 
 import pytest
+from django.db import connection, transaction
 
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.models import Message, Signal
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Task
+from boucle.site.departures import actions as departures_actions
+from boucle.standby.copies import actions as copies_actions
+from boucle.standby.copies import queries as copies_queries
 from boucle.standby.copies import tables
-from boucle.standby.journals import changes, comparison, queries
-from boucle.standby.journals.actions import receive
+from boucle.standby.journals import changes, comparison, policies, queries
+from boucle.standby.journals.actions import receive, rows
 from boucle.standby.models import Conflict, Receipt
 from tests.factories import rooms, tasks
 from tests.factories.lesson_pages import client_for
+
+HASH = "argon2$c2FsdA$aGFzaA"
 
 
 @pytest.mark.parametrize("keep", ["site", "laptop"])
@@ -85,3 +92,45 @@ def test_a_dated_copy_that_both_sides_made_has_its_history_once(db):
     journal = {"takeover": str(uuid4()), "number": 1, "migrations": tables.list_migrations()}
     receive._receive_journal(journal | {"changes": list(map(changes.format_change, on_laptop))}, "digest")
     assert [each.status for each in copy.updates.all()] == ["warned", "left"]
+
+
+def copy_site(path):
+    copies_actions.create_empty_copy(path=path)
+    with connection.cursor() as cursor:
+        parts = copies_queries.iter_parts(cursor, policies.list_shared_models())
+        copies_actions.update_copy(path=path, lines=copies_queries.iter_copy(parts, {}, {}))
+    return path
+
+
+def test_an_access_that_ended_after_the_backup_is_no_conflict_at_the_refill(db, tmp_path):
+    crew = rooms.crew()
+    tasks.task(crew.room.situation.territory, by=crew.mayor, owner=crew.press, role="")
+    User.objects.update(password=HASH)
+    backup = copy_site(tmp_path / "backup")
+    with transaction.atomic():
+        departures_actions.end_access(by=crew.mayor, user=crew.press)
+        laptop = copy_site(tmp_path / "laptop")
+        transaction.set_rollback(True)
+    departures_actions.replay_departure(User.objects.filter(pk=crew.press.pk), crew.mayor.pk, leaves_directory=True)
+    lost = list(changes.iter_differences(laptop, backup, policies.list_shared_models()))
+    assert rows.Merge({}).apply_all(map(changes.parse_change, lost)) == []
+    assert User.objects.get(pk=crew.press.pk).password == HASH
+
+
+@pytest.mark.parametrize("keep", ["site", "laptop"])
+def test_a_conflict_about_an_account_neither_shows_nor_stores_nor_loses_its_password(db, keep):
+    crew = rooms.crew()
+    User.objects.filter(pk=crew.press.pk).update(password=HASH)
+    old = changes.load_row(User, crew.press.pk) | {"password": "!"}
+    change = changes.Change(User, old, old | {"name": "Presse", "is_superuser": True})
+    conflict = Conflict.objects.create(
+        receipt=Receipt.objects.create(takeover=uuid4(), number=1, received_at=clock.now()),
+        territory=crew.room.situation.territory,
+        changes=[changes.format_change(change)],
+    )
+    assert [line.laptop for line in comparison.list_column_differences(conflict.changes[0])] == ["Presse"]
+    data = {"conflict": conflict.pk, "keep": keep, "seen": comparison.compute_digest(change)}
+    page = client_for(crew.mayor).post("/standby/", data, follow=True).text
+    conflict.refresh_from_db()
+    assert conflict.settled_at and HASH not in f"{page} {conflict.changes}"
+    assert User.objects.get(pk=crew.press.pk).password == HASH

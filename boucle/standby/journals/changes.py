@@ -13,8 +13,10 @@ from typing import Any
 
 import orjson
 from django.apps import apps
+from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
 from django.db import models
 
+from boucle.foundation.accounts.models import User
 from boucle.standby.copies import tables
 from boucle.standby.journals import former_rows, policies
 
@@ -137,6 +139,8 @@ def format_change(change: Change) -> Any:
 def load_row(model: Any, pk: Any, *, lock: bool = False) -> Row | None:
     rows = model._base_manager.filter(pk=pk).order_by()
     row = next(iter((rows.select_for_update(no_key=True) if lock else rows).values()), None)
+    if row and model is User:  # as on the laptop, so that the hash is never compared, stored or overwritten
+        row["password"] = UNUSABLE_PASSWORD_PREFIX
     return row and {name: bytes(value) if isinstance(value, memoryview) else value for name, value in row.items()}
 
 

@@ -15,6 +15,7 @@ from boucle.standby.journals import changes
 from boucle.standby.journals.changes import Change, Row
 
 TABLE_LABELS = {
+    "accounts.User": gettext_lazy("Member"),
     "exchange.Callee": gettext_lazy("Welfare call"),
     "exchange.HelpRules": gettext_lazy("Help line"),
     "exchange.Match": gettext_lazy("Match between neighbours"),
@@ -44,22 +45,23 @@ TABLE_LABELS = {
     "watch.Strike": gettext_lazy("Struck log line"),
     "watch.Zone": gettext_lazy("Zone"),
 }
+# No other column is ever shown: it may be a secret.
 COLUMN_LABELS = {
     name: label
     for names, label in {
         "state stage status verification_level phase": gettext_lazy("Status"),
         "title name": gettext_lazy("Title"),
-        "text texts sentences detail introduction banner instructions": gettext_lazy("Text"),
-        "owner role": gettext_lazy("Assigned to"),
+        "text texts sentences detail introduction banner instructions summary said": gettext_lazy("Text"),
+        "owner role service": gettext_lazy("Assigned to"),
         "outcome evidence answer": gettext_lazy("Outcome"),
-        "heard reply note needs remarks": gettext_lazy("Note"),
+        "heard reply note needs remarks known danger_text report_text": gettext_lazy("Note"),
         "room situation": gettext_lazy("Situation"),
         "shelter": gettext_lazy("Shelter"),
         "severity": gettext_lazy("Severity"),
         "urgency priority is_urgent is_rescue": gettext_lazy("Urgency"),
         "evacuated": gettext_lazy("People evacuated"),
         "begins_at from_at": gettext_lazy("Start"),
-        "reason override_reason": gettext_lazy("Reason"),
+        "reason override_reason rests_on": gettext_lazy("Reason"),
         "by written_by created_by started_by proposed_by": gettext_lazy("Author"),
         "at happened_at opened_at received_at arrived_at written_at created_at started_at proposed_at": gettext_lazy(
             "Date"
@@ -69,8 +71,9 @@ COLUMN_LABELS = {
         "signed_by approved_by": gettext_lazy("Approved by"),
         "signed_at sent_at": gettext_lazy("Approved on"),
         "due_at due_on expires_at": gettext_lazy("Deadline"),
-        "place address territory street": gettext_lazy("Address or place"),
-        "phone field_phone": gettext_lazy("Phone number"),
+        "place address territory street streets": gettext_lazy("Address or place"),
+        "phone phones field_phone": gettext_lazy("Phone number"),
+        "email": gettext_lazy("Email"),
         "size quantity": gettext_lazy("Quantity"),
         "capacity": gettext_lazy("Capacity"),
         "access": gettext_lazy("Access"),
@@ -79,9 +82,6 @@ COLUMN_LABELS = {
     }.items()
     for name in names.split()
 }
-# Derived from other columns, and unreadable as they are stored.
-HIDDEN_COLUMNS = {"address_parts", "uid", "figures", "to_at", "version", "responses", "category", "ready_at", "number"}
-SECRET_ENDINGS = ("_key", "_keys", "hash")  # the keys of private links are never shown
 
 
 @dataclass(frozen=True)
@@ -106,7 +106,7 @@ def _find_name(change: Change) -> str:
 
 
 def list_column_differences(stored: list[Any]) -> list[Line]:
-    """Return a Line for each column that differs between the site's and the laptop's version of a row.
+    """Return a Line for each labelled column that differs between the site's and the laptop's version of a row.
 
     `stored` is one item of `Conflict.changes`. If the conflict is settled, the site's version is the snapshot taken at
     settlement, not the current row.
@@ -116,23 +116,14 @@ def list_column_differences(stored: list[Any]) -> list[Line]:
     laptop = change.new or {}
     lines = [
         Line(
-            str(COLUMN_LABELS.get(field.name, _("Other detail"))),
+            str(COLUMN_LABELS[field.name]),
             _format_value(field, site.get(field.attname)),
             _format_value(field, laptop.get(field.attname)),
         )
         for field in change.model._meta.concrete_fields
-        if not (field.primary_key or field.name.endswith(SECRET_ENDINGS) or field.name in HIDDEN_COLUMNS)
-        and (
-            field.name in COLUMN_LABELS
-            or (field.attname not in change.policy.combined and _can_show(field, site, laptop))
-        )
+        if field.name in COLUMN_LABELS and not field.primary_key
     ]
     return [line for line in lines if line.site != line.laptop]
-
-
-def _can_show(field: Any, site: Row, laptop: Row) -> bool:
-    """A column without a label is shown if it is free text, or if it is what two versions disagree on."""
-    return bool(site and laptop) or (field.get_internal_type() in ("CharField", "TextField") and not field.choices)
 
 
 def load_site_row(change: Change) -> Row | None:
@@ -168,8 +159,6 @@ def _format_value(field: Any, value: Any) -> str:
         return formatting.format_numeric_datetime(value)
     if isinstance(value, bool):
         return _("yes") if value else _("no")
-    if isinstance(value, bytes):
-        return _("attached file")
     return (
         " · ".join(_list_texts(value))
         if isinstance(value, dict | list)

@@ -86,7 +86,10 @@ PERSONAL = Policy(is_deletion_final=True)
 OUTBOX = Policy(is_bookkeeping=True, forced={"next_at": None})  # neither side sends what the other queued
 
 POLICIES = {
-    "accounts.User": Policy({"last_login": _greatest}, is_duplicate_same=True, is_deletion_final=True),
+    # A restored site ends an access again, so later than the laptop says.
+    "accounts.User": Policy(
+        {"last_login": _greatest, "access_ended_at": _greatest}, is_duplicate_same=True, is_deletion_final=True
+    ),
     "accounts.Scope": Policy(is_duplicate_same=True, is_deletion_final=True),
     "territories.Territory": Policy({"revision": _greatest}, is_duplicate_same=True),
     "territories.Within": SAME,
