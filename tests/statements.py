@@ -33,6 +33,8 @@ MORE: dict[str, int] = {
     "tests/site/test_access.py::test_no_staff_route_opens_without_a_right": 6000,
     "tests/site/test_access.py::test_an_observer_reads_and_writes_nowhere": 6000,
     "tests/site/test_access.py::test_an_observer_is_offered_nothing_that_is_refused": 6000,
+    "tests/site/test_health_notes.py::test_no_page_shows_an_observer_a_marker": 9000,
+    "tests/site/test_health_notes.py::test_the_same_pages_show_an_operator_every_marker": 9000,
     f"{GROUP_WALKS}::test_no_page_names_anybody_to_a_group_that_sees_figures_or_to_a_neighbour": 10000,
     f"{GROUP_WALKS}::test_a_group_that_does_not_act_writes_nothing_in_the_village": 3000,
     f"{GROUP_WALKS}::test_a_group_that_acts_opens_what_the_village_opens": 12000,

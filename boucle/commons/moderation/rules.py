@@ -6,6 +6,8 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.rules import DENIED_MESSAGES
+from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.models import Contribution
 
@@ -28,3 +30,6 @@ def check_see(contribution: Contribution, user: User) -> None:
     """Raise PermissionDenied unless the user moderates the contribution's territory and theme, even if it is public."""
     if not lifecycle_rules.has_right(contribution, user, Right.SEE):
         raise PermissionDenied(lifecycle_rules.get_out_of_scope_message())
+    is_private = registry.KINDS[contribution.kind].has_health_data
+    if is_private and not lifecycle_rules.has_right(contribution, user, Right.OPERATE):
+        raise PermissionDenied(DENIED_MESSAGES[Right.OPERATE])

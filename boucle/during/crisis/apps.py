@@ -350,4 +350,5 @@ def _build_observation_kind() -> "registry.Kind":
         is_moderated=False,
         before_erase=actions.delete_observation_messages,
         hidden=Q(kind="observation"),
+        has_health_data=True,
     )

@@ -81,6 +81,7 @@ def _build_need_kind() -> "registry.Kind":
         is_moderated=False,
         review_days=REVIEW_DAYS,
         hidden=Q(kind="need"),
+        has_health_data=True,
     )
 
 

@@ -130,7 +130,7 @@ class InviteForm(PhoneForm, RightsForm):
         choices=[
             (Post.REFERENT, _("Crisis team member (referent)")),
             (Post.COORDINATOR, _("Coordinator: also activates the plan and invites")),
-            (OBSERVER, _("Observer: read-only, personal data included (councillor, prefecture)")),
+            (OBSERVER, _("Observer: read-only, with names but no health notes (councillor, prefecture)")),
         ],
         initial=Post.REFERENT,
         widget=forms.RadioSelect,

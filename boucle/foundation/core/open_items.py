@@ -22,6 +22,7 @@ class Words:
     """What is loaded only for the items that are shown or sent."""
 
     title: str  # for staff pages only; never emailed or logged
+    discreet_title: str = ""  # replaces a title that may hold health notes, for readers who may not operate
     status: str  # such as "unread" or "overdue"; it is emailed, so it must hold no personal data
     url: str  # the staff page where it is dealt with
     summary: str = ""  # Replaces the crisis name and item kind in an urgent SMS. It must hold no personal data.

@@ -5,8 +5,11 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 
 from django.http import HttpRequest
+from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core import django_internals
+
+WITHHELD = gettext_lazy("Text reserved for the crisis team")
 
 current_request: ContextVar[HttpRequest | None] = ContextVar("current_request", default=None)
 
@@ -23,6 +26,19 @@ def render_for(request: HttpRequest) -> Iterator[None]:
 def is_read_only(request: HttpRequest) -> bool:
     """Return whether the user is an observer, or a member who may only see the page's territory."""
     return is_observer(request) or getattr(request, "is_read_only", False)
+
+
+def hides_notes() -> bool:
+    """Return whether this is a staff page whose reader may not operate.
+
+    Any free text from or about a resident may hold a health note or a door code, so they get none.
+    """
+    request = current_request.get()
+    return request is not None and getattr(request, "is_staff_route", False) and is_read_only(request)
+
+
+def withhold(note: str, instead: object = WITHHELD) -> str:
+    return str(instead) if note and hides_notes() else note
 
 
 def is_observer(request: HttpRequest) -> bool:

@@ -83,6 +83,7 @@ class Kind:
     before_erase: Callable[[Contribution], None] = lambda contribution: None
     # `hidden` matches the contributions whose parent is private. Only staff see them, whatever their state.
     hidden: models.Q | None = None
+    has_health_data: bool = False  # its text and revisions need the right to operate
 
 
 @dataclass(frozen=True)

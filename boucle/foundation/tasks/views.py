@@ -212,6 +212,8 @@ def _render_task(request: HttpRequest, task: Task, rejected_form: Any = None) ->
         "reason": _build_action_form("drop", task),
         "give": _build_action_form("give", task),
     }
+    if not context["may_do"]:
+        current_user.mark_if_read_only(request, task.territory_id)
     if rejected_form is None:
         return render(request, "tasks/task.html", context)
     key = FORM_CONTEXT_KEYS[type(rejected_form)]

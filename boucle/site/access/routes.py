@@ -150,7 +150,7 @@ DECLARED = {
         "crisis": (
             "add_party alert_calls call change_alert confirm_signal deny_signal door_streets field_staff"
             " import_entries import_messages inform offers party_correct party_place unplaced"
-            " party_same party_split party_team pass_on round"
+            " party_same party_split party_team pass_on photo round"
             " shelter_settings team_sheet write_alert write_report"
             " change_order end_order give_order escalated hosted_shelter_offers hosted_shelter_settings"
         ),

@@ -22,6 +22,7 @@ from django.utils.html import conditional_escape, format_html, format_html_join,
 from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core import viewer
 from boucle.foundation.core.icons import render_icon
 from boucle.foundation.core.navigation import NavLink
 from boucle.site.access import controls
@@ -231,6 +232,8 @@ def steps(*labels: Text, current: int) -> SafeString:
 
 
 # Content
+
+register.filter(viewer.withhold)
 
 
 @register.simple_tag

@@ -19,7 +19,7 @@ from boucle.during.crisis.enums import EntryKind, Priority
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.reports import crisis_map, sections
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, viewer
 from boucle.foundation.documents.blocks import (
     Document,
     Markdown,
@@ -158,7 +158,13 @@ def _build_task_section(title: str, tasks: QuerySet[Task], as_of: datetime | Non
                 )
             ),
             "\n".join(
-                filter(None, [task.evidence or task.reason, *(_format_file(task, each) for each in task.files.all())])
+                filter(
+                    None,
+                    [
+                        viewer.withhold(task.evidence or task.reason),
+                        *(_format_file(task, each) for each in task.files.all()),
+                    ],
+                )
             ),
         ]
         for task in tasks.select_related("owner").prefetch_related(files)
@@ -173,7 +179,7 @@ def _format_file(task: Task, file: EvidenceFile) -> str:
 
 def _build_decisions(room: Room) -> Part:
     entries = room.entries.filter(kind=EntryKind.DECISION, strike=None).order_by("happened_at", "number")
-    decisions = [(each.happened_at, each.text, each.sender, each.reason) for each in entries]
+    decisions = [(each.happened_at, each.shown_text, each.sender, each.shown_reason) for each in entries]
     decisions += _iter_reported_decisions(room, {each.number for each in entries})
     rows = [[_format_time(at), *cells] for at, *cells in sorted(decisions, key=lambda each: each[0])]
     columns = {_("When"): 4, _("Decision"): 7, _("Who"): 3, _("Why"): 5}
@@ -238,5 +244,5 @@ def _build_timeline(room: Room) -> Part:
             "%(shown)d of %(total)d log entries: the first decisions and urgent entries. The log’s export has them all."
         )
         note %= {"shown": len(entries), "total": total}
-    rows = [[str(each.number), _format_time(each.happened_at), each.text] for each in entries]
+    rows = [[str(each.number), _format_time(each.happened_at), each.shown_text] for each in entries]
     return _build_table(_("Timeline"), {"#": 1, _("When"): 3, _("Log entry"): 11}, rows, note)

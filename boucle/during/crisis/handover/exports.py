@@ -18,7 +18,7 @@ from boucle.during.crisis.people.unaccounted import Unaccounted
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.team import queries as team_queries
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import formatting
+from boucle.foundation.core import formatting, viewer
 from boucle.foundation.documents.blocks import (
     Boxes,
     Bullet,
@@ -79,7 +79,7 @@ def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing, r
         _build_section(_("Open items"), others, len(others) + unlisted - unlisted_urgent),
         _build_section(
             _("Notes on the tasks done in the last twelve hours"),
-            [Line(task.title, task.evidence) for task in handover.done_tasks],
+            [Line(task.title, viewer.withhold(task.evidence)) for task in handover.done_tasks],
         ),
         _build_section(_("Who is here"), [Line("", ", ".join(seats))] if seats else []),
     ]
@@ -128,7 +128,7 @@ def _describe_entry(entry: LogEntry) -> Line:
     due = _("due %(when)s") % {"when": formatting.format_compact_datetime(entry.due_at)} if entry.due_at else ""
     number = _("entry %(number)s") % {"number": entry.number}
     return Line(
-        entry.text,
+        entry.shown_text,
         " · ".join(
             filter(None, [entry.get_kind_display(), due, number, formatting.format_compact_datetime(entry.happened_at)])
         ),

@@ -27,15 +27,21 @@ def build_filename(room: Room, extension: str) -> str:
     return f"{mark}{pgettext('file', 'log')}-{room.situation.slug}-{timezone.localdate()}.{extension}"
 
 
-def _iter_entries(entries: QuerySet[LogEntry]) -> Iterator[DisplayEntry]:
+def _iter_entries(entries: QuerySet[LogEntry], *, hides_notes: bool) -> Iterator[DisplayEntry]:
     for entry in display.prefetch_annotations(entries).iterator(chunk_size=CHUNK_SIZE):
+        if hides_notes and entry.is_private:
+            entry.text = entry.discreet_text
+            entry.reason = ""
         yield display.build_display_entry(entry, "")
 
 
-def stream_csv(room: Room, entries: QuerySet[LogEntry]) -> Iterator[bytes]:
+def stream_csv(room: Room, entries: QuerySet[LogEntry], *, hides_notes: bool = False) -> Iterator[bytes]:
     """Stream entries as CSV, with the semicolons and byte-order mark that French spreadsheets need."""
     mark = _("exercise") if queries.is_exercise(room) else ""
-    rows = ([*_build_csv_row(shown), mark, _get_author(shown.entry)] for shown in _iter_entries(entries))
+    rows = (
+        [*_build_csv_row(shown), mark, _get_author(shown.entry)]
+        for shown in _iter_entries(entries, hides_notes=hides_notes)
+    )
     yield from csv_writer.stream_rows(chain([_list_headers()], rows), for_excel=True)
 
 
@@ -85,11 +91,11 @@ def _format_local_time(value: datetime | None) -> str:
     return f"{timezone.localtime(value):%Y-%m-%d %H:%M:%S}" if value else ""
 
 
-def stream_json(room: Room, entries: QuerySet[LogEntry]) -> Iterator[bytes]:
+def stream_json(room: Room, entries: QuerySet[LogEntry], *, hides_notes: bool = False) -> Iterator[bytes]:
     head = {"situation": room.situation.name, "exercise": queries.is_exercise(room)}
     yield orjson.dumps(head)[:-1] + b',"lines":['
     separator = b"\n"
-    for shown in _iter_entries(entries):
+    for shown in _iter_entries(entries, hides_notes=hides_notes):
         yield separator + orjson.dumps(_serialize_for_export(shown))
         separator = b",\n"
     yield b"\n]}\n"

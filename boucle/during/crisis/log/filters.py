@@ -15,7 +15,7 @@ from boucle.during.crisis.log import queries
 from boucle.during.crisis.log.actions.entries import normalize_roles
 from boucle.during.crisis.log.forms import INVALID_DATETIME_ERROR
 from boucle.during.crisis.models import LogEntry, Room, Tick
-from boucle.foundation.core import text
+from boucle.foundation.core import text, viewer
 from boucle.foundation.core.fields import DateTimeField, LineField
 
 # Accented variants of letters that people often type without their accent.
@@ -110,6 +110,8 @@ def _search_entries(entries: QuerySet[LogEntry], terms: str) -> QuerySet[LogEntr
         pattern = "".join(map(_build_char_pattern, word))
         ligature = _build_char_pattern("o") + _build_char_pattern("e")
         entries = entries.filter(searched__iregex=pattern.replace(ligature, f"(?:{ligature}|[œŒ])"))
+    if viewer.hides_notes():  # a match would tell what a withheld entry says
+        return entries.exclude(pk__in=[each.pk for each in entries.iterator() if each.is_private])
     return entries
 
 

@@ -19,7 +19,7 @@ from boucle.during.crisis.views import RoomContext, get_room_context, render_roo
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import attachments as core_attachments
-from boucle.foundation.core import clock, csv_writer, downloads, ids
+from boucle.foundation.core import clock, csv_writer, downloads, ids, viewer
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 
@@ -104,7 +104,9 @@ def _render_print_view(request: HttpRequest, ctx: RoomContext, log_filter: LogFi
 
 def _stream_export(ctx: RoomContext, log_filter: LogFilter, extension: str) -> HttpResponseBase:
     stream, content_type = EXPORTERS[extension]
-    response = StreamingHttpResponse(stream(ctx.room, log_filter.select_entries(ctx.room)), content_type=content_type)
+    # The rows are read after the view returns, when `viewer` no longer knows the reader.
+    content = stream(ctx.room, log_filter.select_entries(ctx.room), hides_notes=viewer.hides_notes())
+    response = StreamingHttpResponse(content, content_type=content_type)
     name = exports.build_filename(ctx.room, extension)
     return downloads.as_file(response, name)
 

@@ -199,7 +199,9 @@ def list_unlocated(room: Room) -> list[UnlocatedItem]:
         items.append(UnlocatedItem(_("shelter"), shelter.name, reverse("crisis:shelters", args=[room.pk])))
     signals = room.signals.filter(queue.OPEN, lat=None).order_by(*queue.build_order())
     for signal in signals[:MAX_UNLOCATED]:
-        items.append(UnlocatedItem(_("Signal"), signal.title, reverse("crisis:signal", args=[room.pk, signal.pk])))
+        items.append(
+            UnlocatedItem(_("Signal"), signal.shown_title, reverse("crisis:signal", args=[room.pk, signal.pk]))
+        )
     # Most tasks of a plan, such as signing an order, happen nowhere in particular.
     has_place = ~Q(place="") | Exists(Signal.objects.filter(tasks=OuterRef("pk")))
     tasks = _select_tasks(room).filter(has_place, point_lat=None)
@@ -238,7 +240,7 @@ def _list_signal_places(room: Room, limit: int | None) -> list[Place]:
             shape = "signal"
         what = f"{SYMBOLS[shape].label} · {levels[signal.verification_level]}"
         url = reverse("crisis:signal", args=[room.pk, signal.pk])
-        places.append(Place(shape, what, signal.title, url, signal.lat, signal.lon))
+        places.append(Place(shape, what, signal.shown_title, url, signal.lat, signal.lon))
     return places
 
 

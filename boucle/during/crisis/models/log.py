@@ -8,7 +8,8 @@ from django.utils.translation import gettext_lazy as _
 from boucle.during.crisis.enums import Channel, Direction, EntryKind, Priority
 from boucle.during.crisis.models.room import Room
 from boucle.during.crisis.models.signals import Signal
-from boucle.foundation.core import ids
+from boucle.foundation.core import ids, viewer
+from boucle.foundation.privacy import notes
 
 USER = settings.AUTH_USER_MODEL
 
@@ -66,6 +67,28 @@ class LogEntry(models.Model):
 
     def __str__(self) -> str:
         return f"{self.number}. {self.text[:60]}"
+
+    @property
+    def is_publication(self) -> bool:
+        return self.channel == Channel.WEB and self.direction != Direction.IN
+
+    @property
+    def is_private(self) -> bool:
+        """Whether it may quote a resident, or mentions an illness or a door code."""
+        return not self.is_publication and bool(self.signal_id or notes.list_mentions(f"{self.text}\n{self.reason}"))
+
+    @property
+    def discreet_text(self) -> str:
+        signal = f"{_('Signal')} n° {self.signal_id} · " if self.signal_id else ""
+        return f"{signal}{viewer.WITHHELD}"
+
+    @property
+    def shown_text(self) -> str:
+        return self.discreet_text if viewer.hides_notes() and self.is_private else self.text
+
+    @property
+    def shown_reason(self) -> str:
+        return "" if viewer.hides_notes() and self.is_private else self.reason
 
 
 class Strike(models.Model):

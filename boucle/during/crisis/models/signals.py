@@ -12,6 +12,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import MessageCategory, Origin, Topic, Urgency, VerificationLevel
 from boucle.during.crisis.models.room import Room
 from boucle.during.crisis.models.sources import Source
+from boucle.foundation.core import viewer
 from boucle.foundation.lifecycle.models import Contact, Contribution, KindQuerySet
 from boucle.foundation.messages.enums import DeliveryState
 from boucle.foundation.messages.models import get_delivery_state
@@ -103,6 +104,15 @@ class Signal(models.Model):
 
     def __str__(self) -> str:
         return self.title
+
+    @property
+    def discreet_title(self) -> str:
+        """Its own title is the start of a message."""
+        return f"{gettext('Signal')} n° {self.pk} · {Topic(self.topic).label}"
+
+    @property
+    def shown_title(self) -> str:
+        return self.discreet_title if viewer.hides_notes() else self.title
 
     @property
     def is_open(self) -> bool:

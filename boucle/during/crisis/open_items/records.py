@@ -19,6 +19,7 @@ from boucle.during.crisis.signals import queue
 from boucle.during.mutual_aid.enums import OPEN_STAGES
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.needs import UNRESOLVED_NEED
+from boucle.foundation.core import viewer
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.queries import match_granting
@@ -42,7 +43,10 @@ def select_keys(room: Room, *, words: str = "", is_over: bool = False) -> QueryS
     """Select (kind, id, whether it is over, date): open ones first, then the latest. `is_over` leaves those out."""
     signals = room.signals.filter(merged_into=None)
     needs = _select_needs(room)
-    if words:
+    if words and viewer.hides_notes():  # a match would tell what a withheld text says
+        signals = signals.filter(place__icontains=words)
+        needs = needs.filter(contribution__title__icontains=words)
+    elif words:
         is_said = Exists(Message.objects.filter(signal=OuterRef("pk"), text__icontains=words))
         signals = signals.filter(Q(title__icontains=words) | Q(place__icontains=words) | is_said)
         needs = needs.filter(Q(contribution__title__icontains=words) | Q(contribution__text__icontains=words))
@@ -90,13 +94,13 @@ def _select_columns(rows: QuerySet[Any], kind: str, is_over: Q, date_field: str)
 
 def _describe_signal(signal: Signal, at: datetime, *, is_over: bool) -> Record:
     if signal.ended_at:
-        status = signal.outcome or _("Dealt with")
+        status = viewer.withhold(signal.outcome, "") or _("Dealt with")
     elif signal.is_open or signal.verification_level == VerificationLevel.DENIED:
         status = signal.get_verification_level_display()
     else:
         status = signal.get_reading_display()
     url = reverse("crisis:signal", args=[signal.room_id, signal.pk])
-    return Record(signal.title, url, signal.place, status, at, is_over, signal.urgency == Urgency.HIGH)
+    return Record(signal.shown_title, url, signal.place, status, at, is_over, signal.urgency == Urgency.HIGH)
 
 
 def _describe_need(need: Need, at: datetime, *, is_over: bool) -> Record:
@@ -104,4 +108,5 @@ def _describe_need(need: Need, at: datetime, *, is_over: bool) -> Record:
     is_withdrawn = is_over and need.stage in OPEN_STAGES
     status = row.get_state_display() if is_withdrawn else need.get_stage_display()
     url = reverse("mutual_aid:dispatch", args=[row.reference])
-    return Record(Truncator(row.text).chars(MAX_TITLE) or row.title, url, "", status, at, is_over, need.is_urgent)
+    title = Truncator(viewer.withhold(row.text, "")).chars(MAX_TITLE) or row.title
+    return Record(title, url, "", status, at, is_over, need.is_urgent)

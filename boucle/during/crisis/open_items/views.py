@@ -32,6 +32,7 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.rules import DENIED_MESSAGES
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import viewer
 from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.core.text import clean_line
@@ -231,6 +232,8 @@ def _load_page(
 
 def _build_lines(room: Room, rows: list[RankedItem]) -> list[_Line]:
     """A signal is marked as read from its row only if the row shows all that is unread, and it is no emergency."""
+    if viewer.hides_notes():
+        return [_Line(row, [], can_mark_read=False) for row in rows]
     unread = queue.list_unread_texts(room, [row.record_id for row in rows if row.kind == "signal"], MAX_QUOTED + 1)
     lines = []
     for row in rows:

@@ -195,6 +195,7 @@ def _describe_log_entry(entry: LogEntry) -> Words:
         status = entry.get_kind_display()
     return Words(
         title=Truncator(entry.text).chars(MAX_TITLE),
+        discreet_title=entry.discreet_text if entry.is_private else "",
         status=status,
         url=reverse("crisis:line", args=[entry.room_id, entry.number]),
         owner=entry.role,

@@ -16,7 +16,7 @@ from boucle.during.crisis.open_items.scope import ScopedCount, match_other_situa
 from boucle.during.crisis.people.open_items import build_person
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.core import clock, fast_select
+from boucle.foundation.core import clock, fast_select, viewer
 from boucle.foundation.open_items import queries as stored_queries
 from boucle.foundation.open_items import registry
 from boucle.foundation.open_items.enums import Tab as Tab
@@ -92,7 +92,11 @@ def list_rows(
     """Pass `user` for a list outside any crisis, which may hold what their group keeps for their commune."""
     stored = list(items.filter(_match_tab(tab, clock.now())).order_by("list_rank", *ORDER)[offset : offset + limit])
     rows = ranking.load_rows(stored, situation.pk if situation else None, by_household=True)
-    return lead_to_readable_page(add_households(rows), user)
+    return prepare_rows(rows, user)
+
+
+def prepare_rows(rows: list[RankedItem], user: accounts_queries.AnyUser | None) -> list[RankedItem]:
+    return lead_to_readable_page(add_households(_withhold_titles(rows, user)), user)
 
 
 def add_households(rows: list[RankedItem]) -> list[RankedItem]:
@@ -109,6 +113,24 @@ def lead_to_readable_page(rows: list[RankedItem], user: accounts_queries.AnyUser
     own = {each["inside"] for each in select_granting(list_visible_territory_ids(user), GroupAccess.NAMES)}
     url = reverse("crisis:escalated")
     return [row if row.item.territory_id in own else replace(row, item=replace(row.item, url=url)) for row in rows]
+
+
+def _withhold_titles(rows: list[RankedItem], user: accounts_queries.AnyUser | None) -> list[RankedItem]:
+    """Outside a crisis, a list may mix territories where its reader operates with others that they only see."""
+    if viewer.hides_notes():
+        return [_withhold_title(row) for row in rows]
+    if user is None or not any(row.item.discreet_title for row in rows):
+        return rows
+    scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.OPERATE), theme=None)
+    granting = Within.objects.granting(accounts_queries.get_needed_access(Right.OPERATE))
+    operated = set(granting.filter(outside__in=scopes.values("territory")).values_list("inside", flat=True))
+    return [
+        row if operated & {row.stored.territory_id, row.stored.commune_id} else _withhold_title(row) for row in rows
+    ]
+
+
+def _withhold_title(row: RankedItem) -> RankedItem:
+    return replace(row, item=replace(row.item, title=row.item.discreet_title or row.item.title))
 
 
 def _match_visible(territory_ids: list[int], *, is_in_crisis: bool) -> Q:

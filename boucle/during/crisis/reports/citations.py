@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.enums import VerificationLevel
 from boucle.during.crisis.models import Check, LogEntry, Room, SituationReport
-from boucle.during.crisis.reports import privacy, sections
+from boucle.during.crisis.reports import sections
 from boucle.during.crisis.signals import privacy as signals_privacy
 from boucle.during.crisis.signals.queries import DECIDED_LEVELS
 from boucle.foundation.core.languages import site_gettext, site_language
@@ -20,7 +20,7 @@ def get_quotable_text(entry: LogEntry) -> str:
     An entry about a signal (a reported event) may contain a resident's words or a verifier's note. For such an entry,
     return a neutral summary instead: the signal's number, subject, and verification level at the time.
     """
-    if privacy.is_publication(entry):
+    if entry.is_publication:
         return entry.text
     if entry.signal is None:
         return "" if signals_privacy.find_private_details(f"{entry.sender}\n{entry.text}") else entry.text

@@ -8,7 +8,7 @@ from django.db.models import Q
 from boucle.during.cases.models import StatusUpdate
 from boucle.during.cases.queries import match_listed, select_all
 from boucle.during.crisis.enums import Channel, Direction
-from boucle.during.crisis.models import Household, LogEntry, Room
+from boucle.during.crisis.models import Household, Room
 from boucle.during.crisis.reports.sections import CITATION
 from boucle.during.crisis.shelters.queries import select_real_shelters
 from boucle.during.crisis.signals.privacy import PUBLIC_ORIGINS
@@ -39,10 +39,6 @@ def find_listed_names(room: Room, text: str) -> list[str]:
     runs = (" ".join(words[start : start + length]) for length in lengths for start in range(len(words) - length + 1))
     # A one-word name, such as Petit, is often a common word too.
     return list(dict.fromkeys(run for run in runs if build_name_key(run) in keys and (" " in run or run[0].isupper())))
-
-
-def is_publication(entry: LogEntry) -> bool:
-    return entry.channel == Channel.WEB and entry.direction != Direction.IN
 
 
 def list_copied_lines(room: Room, text: str) -> list[str]:

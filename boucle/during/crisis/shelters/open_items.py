@@ -81,6 +81,7 @@ def _declare_needs() -> Kind:
         ),
         describe=lambda stay: Words(
             title=Truncator(stay.needs).chars(200),
+            discreet_title=_("Needs noted at the shelter"),
             status=_("unmet, and the household has left") if stay.left_at else _("unmet needs"),
             url=reverse("crisis:shelter", args=[stay.shelter.room_id, stay.shelter_id]),
             owner=stay.shelter.name,

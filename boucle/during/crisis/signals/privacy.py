@@ -1,26 +1,19 @@
 """Decide what may be said of a signal outside the crisis room."""
 
-import re
 from collections.abc import Iterable
 
 from boucle.during.crisis.enums import MessageCategory, Origin, Urgency
 from boucle.during.crisis.models import Signal
-from boucle.foundation.core.text import fold
 from boucle.foundation.privacy import addresses as privacy_addresses
-from boucle.foundation.privacy import detector
+from boucle.foundation.privacy import detector, notes
 
 PUBLIC_ORIGINS = (Origin.WATCHED, Origin.INJECT)
 STAFF_ORIGINS = (Origin.FIELD, Origin.LOG)
-PRIVATE_DETAILS = re.compile(
-    r"\b(?:digicode|code (?:de la |de |d.)?(?:porte|entree|portail|acces|immeuble)|(?:door|entry) code"
-    r"|code\W{1,3}[a-z]?\d"
-    r"|oxygen|dialys|diabet|insulin|alzheimer|cancer|chimio|epilep|cardiaque|respirateur|grabataire|est enceinte)"
-)
 
 
 def find_private_details(text: str) -> list[str]:
     """Return the names, addresses, contact details, door codes and illnesses that the text seems to hold."""
-    return [*detector.list_texts(text), *dict.fromkeys(PRIVATE_DETAILS.findall(fold(text)))]
+    return [*detector.list_texts(text), *notes.list_mentions(text)]
 
 
 def can_share_title(signal: Signal, origins: Iterable[str] = PUBLIC_ORIGINS) -> bool:

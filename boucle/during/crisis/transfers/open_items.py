@@ -91,6 +91,7 @@ def _describe(transfer: Transfer) -> Words:
     status = _("passed on by %(place)s") % {"place": transfer.holder.name}
     return Words(
         title=f"{title} ({held.address})" if held.address else title,
+        discreet_title=held.reference,
         status=status if transfer.offered_by_id else _("may concern your commune"),
         url=reverse("crisis:transfer", args=[transfer.room_id, transfer.pk]),
     )

@@ -127,6 +127,7 @@ def _describe(need: Need, status: str, due_at: datetime | None = None, *, text: 
     row = need.contribution
     return Words(
         title=Truncator(text or row.text).chars(MAX_TITLE) or row.title,
+        discreet_title=row.title,
         status=status,
         url=reverse("mutual_aid:dispatch", args=[row.reference]),
         owner=str(need.owner or ""),

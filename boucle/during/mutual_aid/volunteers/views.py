@@ -15,6 +15,7 @@ from boucle.during.mutual_aid.volunteers import actions
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.fields import TextField
 from boucle.foundation.core.forms import CommandForm
@@ -64,6 +65,7 @@ def volunteer_detail(request: MemberRequest, reference: str) -> HttpResponseBase
     user = request.user
     right = Right.DECIDE if request.method == "POST" else Right.SEE
     accounts_rules.check_right(user, right, territory_id=row.territory_id, theme_id=row.theme_id)
+    current_user.mark_if_read_only(request, row.territory_id, row.theme_id)
     layout.set_page_territory(request, row.territory)
     if request.method == "POST":
         form_actions.run_with_message(request, _("Your changes are saved."), lambda: _run_command(request, offer))

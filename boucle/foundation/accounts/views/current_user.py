@@ -56,6 +56,13 @@ def declare(access: Access, view: View) -> View:
     return view
 
 
+def mark_if_read_only(request: HttpRequest, territory_id: int, theme_id: int | None = None) -> None:
+    """Withhold notes from a member who may not operate here, on a page that has its own access rule."""
+    vars(request)["is_read_only"] = not rules.can(
+        request.user, Right.OPERATE, territory_id=territory_id, theme_id=theme_id
+    )
+
+
 def check_room_right(request: HttpRequest, territory_id: int, theme_id: int | None = None) -> None:
     """Require the right to operate, or only the right to see if the request reads a page that is not a form."""
     if rules.can(request.user, Right.OPERATE, territory_id=territory_id, theme_id=theme_id):

@@ -33,7 +33,9 @@ def board_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     """Show an activation's tasks by role. `?role=` filters them; htmx requests get only the live fragment."""
     activation = _get_activation_or_404(request, number)
     is_staff = activation_rules.is_staff(activation, request.user)
-    if not is_staff:
+    if is_staff:
+        current_user.mark_if_read_only(request, activation.situation.territory_id)
+    else:
         activation_rules.check_follow(activation, request.user)
     return render_board(request, activation.situation, activation, is_staff=is_staff)
 

@@ -22,7 +22,6 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.live import actions as live_actions
 from boucle.foundation.open_items.actions import store as open_items_store
 from boucle.foundation.situations.actions.situation import invalidate_pages, save_report
 from boucle.foundation.situations.models import Situation
@@ -149,7 +148,6 @@ def _copy_log(old: Room, kept: Room) -> None:
         copies[uid] = entry.pk
         files = list(LogFile.objects.filter(entry=original).values("name", "type", "content", "size"))
         LogFile.objects.bulk_create(LogFile(entry=entry, **file) for file in files)
-        line = entries.serialize_entry(entry, [file["name"] for file in files])
-        live_actions.broadcast(kept.channel, what="line", line=line)
+        entries.broadcast_entry(room=kept, entry=entry, files=[file["name"] for file in files])
     kept.roles = list(dict.fromkeys([*kept.roles, *old.roles]))
     kept.save(update_fields=["last_line", "roles"])

@@ -78,9 +78,17 @@ def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, rol
     locked.save(update_fields=["last_line", "roles"])
     entry.save(force_insert=True)
     saved_files = save_attachments(entry, draft.files)
-    line = serialize_entry(entry, [file.name for file in saved_files]) | {"looks_urgent": entry.is_danger_asked}
-    live_actions.broadcast(locked.channel, what="line", line=line)
+    broadcast_entry(room=locked, entry=entry, files=[file.name for file in saved_files])
     return entry
+
+
+def broadcast_entry(*, room: Room, entry: LogEntry, files: Sequence[str]) -> None:
+    """Observers get the same events, so pages must fetch a private entry."""
+    if entry.is_private:
+        live_actions.broadcast(room.channel, what="private_line")
+        return
+    line = serialize_entry(entry, files) | {"looks_urgent": entry.is_danger_asked}
+    live_actions.broadcast(room.channel, what="line", line=line)
 
 
 def check_draft(room: Room, draft: EntryDraft) -> None:

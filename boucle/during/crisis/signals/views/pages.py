@@ -119,7 +119,7 @@ def build_signal_context(ctx: RoomContext, found: Signal, message_rows: list[que
 @require_safe
 @room_view
 def message_photo(request: HttpRequest, number: int, message: int) -> HttpResponse:
-    """Serve a message's photo to members of the room."""
+    """Serve a message's photo."""
     ctx = get_room_context(request, number)
     rows = Message.objects.filter(room=ctx.room, pk=message)
     own, observed = rows.values_list("photo", "contribution__observation__photo").first() or (None, None)

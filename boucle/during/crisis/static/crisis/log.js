@@ -15,7 +15,7 @@
     if (event.what === "line") {
       if (isNewest) showLine(event.line);
       if (!isNewest || event.line.settles) scheduleRefresh();
-    } else if (["strike", "tick", "file", "redaction"].includes(event.what)) scheduleRefresh();
+    } else if (["private_line", "strike", "tick", "file", "redaction"].includes(event.what)) scheduleRefresh();
   });
 
   // Render an entry received as an event
@@ -94,7 +94,7 @@
   function trimList() {
     const older = document.querySelector("#older");
     if (!older || list.children.length <= MAX_SHOWN) return;
-    list.lastElementChild.remove();
+    while (list.children.length > MAX_SHOWN) list.lastElementChild.remove();
     const url = new URL(older.href);
     url.searchParams.set("before", list.lastElementChild.dataset.number);
     older.href = url;
@@ -121,6 +121,8 @@
       if (!old) list.insertBefore(element, [...list.children].find(each => Number(each.dataset.number) < Number(element.dataset.number)) || null);
       else if (old.outerHTML !== element.outerHTML && !old.contains(document.activeElement)) old.replaceWith(element);
     }
+    if (now.length) document.querySelector("#none")?.remove();
+    trimList();
     const tabs = page.querySelector(".tabs");
     if (!tabs.contains(document.activeElement)) tabs.replaceWith(fresh.querySelector(".logbook .tabs"));
   }
