@@ -1,16 +1,14 @@
 """Middleware for the standby laptop.
 
-When the laptop is not running a crisis, most requests are refused. When it is, each page gets a banner, and the forms
-that the laptop does not accept are disabled.
+When the laptop is not running a crisis, most requests are refused. When it is, each page gets a banner, and the
+components disable the forms that the laptop does not accept.
 """
 
 import gzip
-import html
 import re
 from collections.abc import Callable
 from datetime import datetime
 from typing import Any
-from urllib.parse import urljoin, urlsplit
 from uuid import UUID
 
 from django.core.exceptions import MiddlewareNotUsed
@@ -24,13 +22,12 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core.page_cache import cache_control
 from boucle.foundation.core.params import get_seen
+from boucle.site.access import controls, routes
 from boucle.standby.laptop import arrivals, rules, state
 from boucle.standby.laptop.actions import late_items
 
 GetResponse = Callable[[HttpRequest], HttpResponseBase]
 
-POST_FORM = re.compile(r'(<form\b[^>]*\bmethod="post"[^>]*>)(.*?)</form>', re.S)
-ACTION = re.compile(r'\saction="([^"]*)"')
 BODY = re.compile(r'<a class="skip".*?</a>', re.S)
 UUID_TEXT = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 TECHNICAL_FIELD = re.compile(r"csrf|password|secret|token|key$|_FORMS$|^(uid|seen|stamp|proof|next|do|kind|direction)$")
@@ -49,7 +46,8 @@ def standby_laptop(get_response: GetResponse) -> GetResponse:
             response = get_response(request)
         else:
             with state.hold_mode() as current:
-                response = _build_refusal(request, view, current) or _add_banner_and_disable_forms(
+                controls.mark_on_laptop(request, last_exchange=current.since)
+                response = _build_refusal(request, view, current) or _add_banner(
                     request, get_response(request), current
                 )
         # The same URL gives another page in another mode, so nothing is cached.
@@ -79,7 +77,7 @@ def _build_refusal(request: HttpRequest, view: str, current: state.State) -> Htt
     elif view in SIGN_IN_VIEWS:
         reason = "sign_in"
         status = 403 if is_submission else 200
-    elif is_submission and not rules.can_submit(request.path_info):
+    elif is_submission and not routes.is_on_laptop(request.path_info):
         reason = "refused"
         status = 403
     elif is_submission and not _reconcile_with_arrivals(request):
@@ -107,7 +105,7 @@ def _reconcile_with_arrivals(request: Any) -> bool:
     match = resolve(request.path_info)
     line = match.kwargs.get("line")
     signal = match.kwargs.get("signal")
-    if match.namespace != "crisis" or not (line or signal) or not (loaded := request.POST.get(arrivals.FIELD)):
+    if match.namespace != "crisis" or not (line or signal) or not (loaded := request.POST.get(controls.EXCHANGE_FIELD)):
         return True
     if line:
         first = arrivals.find_first(arrivals.LINES, match.kwargs["number"], after=loaded)
@@ -135,7 +133,7 @@ def _refuse_late_item(request: HttpRequest) -> HttpResponse:
     return JsonResponse({"key": str(key), "status": 410, "error": error}, status=410)
 
 
-def _add_banner_and_disable_forms(request: HttpRequest, response: Any, current: state.State) -> Any:
+def _add_banner(request: HttpRequest, response: Any, current: state.State) -> Any:
     if response.streaming or not response.get("Content-Type", "").startswith("text/html"):
         return response
     context = {
@@ -145,19 +143,8 @@ def _add_banner_and_disable_forms(request: HttpRequest, response: Any, current: 
     }
     is_gzipped = response.get("Content-Encoding") == "gzip"
     page = (gzip.decompress(response.content) if is_gzipped else response.content).decode()
-    page = POST_FORM.sub(lambda form: _stamp_or_disable(request, form, current), page)
     page = page.replace("</head>", f'<link rel="stylesheet" href="{static("standby/standby.css")}"></head>', 1)
     page = BODY.sub(lambda skip: skip[0] + render_to_string("standby/banner.html", context), page, count=1)
     response.content = compress_string(page.encode(), max_random_bytes=100) if is_gzipped else page
     del response["Content-Length"]
     return response
-
-
-def _stamp_or_disable(request: HttpRequest, form: re.Match[str], current: state.State) -> str:
-    action = ACTION.search(form[1])
-    if rules.can_submit(urlsplit(urljoin(request.path_info, html.unescape(action[1]) if action else "")).path):
-        stamp = f'<input type="hidden" name="{arrivals.FIELD}" value="{html.escape(current.since)}">'
-        return f"{form[1]}{form[2]}{stamp}</form>"
-    reason = html.escape(_("Not available on the standby laptop. Do this on the usual site once it is back."))
-    notice = f'<p class="notice is-warning">{reason}</p>'
-    return f'{form[1]}{notice}<fieldset disabled class="unavailable">{form[2]}</fieldset></form>'

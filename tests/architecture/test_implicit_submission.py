@@ -42,7 +42,9 @@ def decides_on_enter(form: str) -> bool:
 
 def test_enter_in_a_text_field_decides_nothing() -> None:
     forms = [
-        (name, form) for name, source in SOURCES.items() for form in re.findall(r"<form\b.*?</form>", source, re.S)
+        (name, form)
+        for name, source in SOURCES.items()
+        for form in re.findall(r"<form\b.*?</form>|{% post_form.*?endpost_form", source, re.S)
     ]
     assert sorted({name for name, form in forms if decides_on_enter(form)} - EXCEPTIONS) == []
 

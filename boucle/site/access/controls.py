@@ -1,4 +1,4 @@
-"""Which links and forms a page offers to a read-only member. This is a courtesy, not the check."""
+"""Which links and forms a page offers to a read-only member, or on the standby laptop. A courtesy, not the check."""
 
 from functools import cache
 from urllib.parse import parse_qs, urljoin, urlsplit
@@ -10,6 +10,8 @@ from boucle.foundation.accounts.enums import Access
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import viewer
 from boucle.site.access import routes, rules
+
+EXCHANGE_FIELD = "exchange_key"  # in the laptop's forms: the time of the last exchange when their page was loaded
 
 
 def is_offered(target: str, *, is_write: bool = False) -> bool:
@@ -23,6 +25,21 @@ def is_offered(target: str, *, is_write: bool = False) -> bool:
         missing = rules.find_missing_right(current_user.get_member(request), access, is_write=is_write)
         answers[access, is_write] = missing is None
     return answers[access, is_write]
+
+
+def mark_on_laptop(request: HttpRequest, *, last_exchange: str) -> None:
+    vars(request)["last_exchange"] = last_exchange
+
+
+def get_last_exchange() -> str | None:
+    """Return None, except on a standby laptop in use."""
+    return getattr(viewer.current_request.get(), "last_exchange", None)
+
+
+def is_on_laptop(url: str) -> bool:
+    """`url` may be relative to the current page."""
+    request = viewer.current_request.get()
+    return request is not None and routes.is_on_laptop(urlsplit(urljoin(request.path_info, url)).path)
 
 
 @cache

@@ -7,7 +7,7 @@ without an account, and the staff routes that differ from their decorator.
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from django.urls import ResolverMatch, URLResolver, get_resolver
+from django.urls import Resolver404, ResolverMatch, URLResolver, get_resolver, resolve
 
 from boucle.foundation.accounts.enums import Access
 
@@ -182,8 +182,8 @@ ON_LAPTOP = {
         "party_request party_same "
         "party_split party_team party_unlink pass_on people readers redact_line release_signal report_signal "
         "resources restore_report retract_decision revise_report role round rule_out_danger send_report shelter "
-        "shelter_link shelter_offers shelter_settings shelters sign_report sign_up sort_signal start subscribers "
-        "subscription sync_entries take_signal tasks team_sheet transfer unaccounted unsubscribe_reports "
+        "shelter_link shelter_offers shelter_settings shelters sign_report sign_up signals sort_signal start "
+        "subscribers subscription sync_entries take_signal tasks team_sheet transfer unaccounted unsubscribe_reports "
         "withdraw_report write_alert write_notice write_order write_report zone"
     ),
     "initiatives": "claim confirm follow message propose report requests restore revise similar verify withdraw",
@@ -225,6 +225,15 @@ class Route(NamedTuple):
 
 def find_access(match: ResolverMatch) -> Access | None:
     return Route(match.route, match.view_name, match.func).access
+
+
+def is_on_laptop(path: str) -> bool:
+    """Return whether the standby laptop accepts a form sent to this path."""
+    try:
+        match = resolve(path)
+    except Resolver404:
+        return False
+    return match.url_name in ON_LAPTOP.get(match.namespace, "").split()
 
 
 def iter_routes(resolver: URLResolver | None = None, prefix: str = "", namespace: str = "") -> Iterator[Route]:

@@ -17,6 +17,7 @@ from django.forms import BaseForm, BoundField
 from django.forms.utils import flatatt
 from django.http import QueryDict
 from django.template import Context
+from django.template.defaulttags import CsrfTokenNode
 from django.urls import reverse
 from django.utils.html import conditional_escape, format_html, format_html_join, strip_tags
 from django.utils.safestring import SafeString, mark_safe
@@ -99,11 +100,10 @@ def post_button(
     """Render a form that is one button. Keywords are its hidden fields; `target` "" posts to the current page."""
     if not may_post(target):
         return NOTHING
-    fields = {"csrfmiddlewaretoken": context.get("csrf_token", ""), **fields}
-    action = _format_attributes({"action": _build_url(target, args)})
     hidden = format_html_join("", '<input type="hidden" name="{}" value="{}">', fields.items())
     submit = button(label, kind=kind, icon=icon)
-    return format_html('<form class="button-form" method="post"{}>{}{}</form>', action, hidden, submit)
+    attributes: dict[str, Any] = {"class": "button-form"}
+    return post_form(context, hidden + submit, target, *args, **attributes)
 
 
 @register.simple_block_tag
@@ -358,6 +358,29 @@ def legend_key(label: Text, icon: str, tone: str = "") -> SafeString:
 # Forms
 
 
+@register.simple_block_tag(takes_context=True)
+def post_form(
+    context: Context,
+    content: SafeString,
+    target: str = "",
+    *args: Any,
+    suffix: str = "",
+    csrf: bool = True,
+    extra: Text = "",
+    **attributes: Any,
+) -> SafeString:
+    """Render a form and its CSRF token. `target` "" is the current page; `extra` is captured attributes."""
+    url = f"{_build_url(target, args)}{suffix}"
+    return format_html(
+        '<form{} method="post"{}{}>{}{}</form>',
+        _format_attributes({"class": attributes.pop("class", "")}),
+        _format_attributes({"action": url, **attributes}),
+        _wrap(" {}", extra),
+        CsrfTokenNode().render(context) if csrf else "",
+        _adapt_to_laptop(content, url),
+    )
+
+
 @register.inclusion_tag("site/components/field.html")
 def field(bound: BoundField) -> dict[str, Any]:
     widget = bound.field.widget
@@ -375,6 +398,17 @@ def error_summary(form: BaseForm) -> dict[str, Any]:
 def fields(form: BaseForm) -> dict[str, Any]:
     """Render a form's error summary, then all its fields."""
     return {"form": form}
+
+
+def _adapt_to_laptop(content: SafeString, url: str) -> SafeString:
+    exchange = controls.get_last_exchange()
+    if exchange is None:
+        return content
+    if controls.is_on_laptop(url):
+        return format_html('{}<input type="hidden" name="{}" value="{}">', content, controls.EXCHANGE_FIELD, exchange)
+    reason = _("Not available on the standby laptop. Do this on the usual site once it is back.")
+    warning = notice(conditional_escape(reason), "warning")
+    return format_html('{}<fieldset disabled class="unavailable stack">{}</fieldset>', warning, content)
 
 
 def _draw(name: str) -> SafeString:

@@ -10,7 +10,6 @@ import orjson
 from boucle.standby.laptop import state
 
 FILE, MAX_EXCHANGES = "arrivals.json", 500
-FIELD = "exchange_key"  # in each form: the time of the last exchange when its page was loaded
 LINES, MESSAGES = "watch.LogEntry", "watch.Message"
 COLUMNS = {LINES: ("room_id", "number"), MESSAGES: ("signal_id", "id")}  # the parent, and the position within it
 

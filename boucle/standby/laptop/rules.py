@@ -1,24 +1,12 @@
-"""Decide which forms the laptop accepts, and whether a request comes from its own browser."""
+"""Decide which pages the laptop always serves, and whether a request comes from its own browser."""
 
 import ipaddress
 
 from django.http import HttpRequest
 from django.http.request import split_domain_port
-from django.urls import Resolver404, resolve
-
-from boucle.site.access.routes import ON_LAPTOP
 
 ALWAYS_OPEN_VIEWS = {"server:health", "site:language", "site:logo", "standby:procedure", "offline:token"}
 LOCAL_HOSTS = {"localhost", "127.0.0.1", "[::1]"}
-
-
-def can_submit(path: str) -> bool:
-    """Return whether a form sent to this path is accepted while the laptop is in use."""
-    try:
-        match = resolve(path)
-    except Resolver404:
-        return False
-    return match.url_name in ON_LAPTOP.get(match.namespace, "").split()
 
 
 def is_own_screen(request: HttpRequest) -> bool:
