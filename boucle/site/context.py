@@ -50,6 +50,7 @@ def layout(request: HttpRequest) -> dict[str, Any]:
         "emergency": territory.country.lower() if territory else SimpleLazyObject(lambda: _guess_country(request)),
         "other_languages": SimpleLazyObject(lambda: _list_other_languages(request)),
         "my_space_url": reverse("accounts:account"),
+        "standby_banner": getattr(request, "standby_banner", None),
         "restored_to": restores.get_restored_to(),
         "help_phone": lambda: find_help_phone(home) if home else "",
         "page_date": clock.now(),

@@ -4,7 +4,6 @@ When the laptop is not running a crisis, most requests are refused. When it is, 
 components disable the forms that the laptop does not accept.
 """
 
-import gzip
 import re
 from collections.abc import Callable
 from datetime import datetime
@@ -14,10 +13,7 @@ from uuid import UUID
 from django.core.exceptions import MiddlewareNotUsed
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
 from django.shortcuts import redirect, render
-from django.template.loader import render_to_string
-from django.templatetags.static import static
 from django.urls import Resolver404, resolve
-from django.utils.text import compress_string
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core.page_cache import cache_control
@@ -28,7 +24,6 @@ from boucle.standby.laptop.actions import late_items
 
 GetResponse = Callable[[HttpRequest], HttpResponseBase]
 
-BODY = re.compile(r'<a class="skip".*?</a>', re.S)
 UUID_TEXT = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 TECHNICAL_FIELD = re.compile(r"csrf|password|secret|token|key$|_FORMS$|^(uid|seen|stamp|proof|next|do|kind|direction)$")
 SCREEN_VIEWS = {"standby:laptop", "standby:laptop_sms"}
@@ -47,9 +42,8 @@ def standby_laptop(get_response: GetResponse) -> GetResponse:
         else:
             with state.hold_mode() as current:
                 controls.mark_on_laptop(request, last_exchange=current.since)
-                response = _build_refusal(request, view, current) or _add_banner(
-                    request, get_response(request), current
-                )
+                vars(request)["standby_banner"] = _describe_banner(request, current)
+                response = _build_refusal(request, view, current) or get_response(request)
         # The same URL gives another page in another mode, so nothing is cached.
         response["Cache-Control"] = "private, no-store"
         del response[cache_control.CACHE_HEADER], response["ETag"]
@@ -133,18 +127,11 @@ def _refuse_late_item(request: HttpRequest) -> HttpResponse:
     return JsonResponse({"key": str(key), "status": 410, "error": error}, status=410)
 
 
-def _add_banner(request: HttpRequest, response: Any, current: state.State) -> Any:
-    if response.streaming or not response.get("Content-Type", "").startswith("text/html"):
-        return response
-    context = {
+def _describe_banner(request: HttpRequest, current: state.State) -> dict[str, object]:
+    if current.mode != state.Mode.ACTIVE:
+        return {}
+    return {
         "copied_at": datetime.fromisoformat(current.base["copied_at"]),
         "is_own_screen": rules.is_own_screen(request),
         "is_linked": current.is_linked,
     }
-    is_gzipped = response.get("Content-Encoding") == "gzip"
-    page = (gzip.decompress(response.content) if is_gzipped else response.content).decode()
-    page = page.replace("</head>", f'<link rel="stylesheet" href="{static("standby/standby.css")}"></head>', 1)
-    page = BODY.sub(lambda skip: skip[0] + render_to_string("standby/banner.html", context), page, count=1)
-    response.content = compress_string(page.encode(), max_random_bytes=100) if is_gzipped else page
-    del response["Content-Length"]
-    return response
