@@ -86,7 +86,7 @@ async def _measure_rate(port: int, url: str) -> float:
     return sum(await asyncio.gather(*(read() for _ in range(READERS)))) / RATE_SECONDS
 
 
-def _start_crisis(place: Any) -> Any:
+def start_crisis(place: Any) -> Any:
     from boucle.during.crisis import actions
     from tests.factories import accounts, rooms, situations
 
@@ -102,7 +102,7 @@ def main() -> None:
 
     communes = list(queries.list_communes(queries.find_by_code("FR-30"))[: int([*sys.argv, COMMUNES][1])])
     group = actions.open_territory(territory=actions.save_basin(name="Vidourle", communes=communes))
-    crews = {"the group": _start_crisis(group), "one commune": _start_crisis(communes[0])}
+    crews = {"the group": start_crisis(group), "one commune": start_crisis(communes[0])}
     urls = [f"/t/{commune.slug}/{page}" for commune in communes for page in PAGES]
     server = servers.start(dict(os.environ), "--workers", "2")
     try:

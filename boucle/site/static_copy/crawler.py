@@ -18,12 +18,10 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core.page_cache.cache_control import CACHE_HEADER
 from boucle.foundation.territories.models import Territory
-from boucle.site.static_copy import engine
+from boucle.site.static_copy import engine, sharing
 
 DOWNLOAD = re.compile(r"/t/[^/]+/(s/[^/]+/archive\.\w+|data/\w+\.(csv|geojson))$")
 IMAGE_OR_CAP = re.compile(r".*\.(svg|webp)$|/alerts/[^/]+\.xml$")
-# Each commune shows these lists of its group. The directory's first page is left out: leaflets print its address.
-POOLED = re.compile(r"/t/([^/]+)/(list/\?.*|(actors|consultations|data|lessons|library|workshops)/.*)")
 # Form pages of fiches and plan sections. They are skipped without a request, which halves the crawl time.
 FORM = re.compile(r"/[fs]/[^/]+/(report|message|claim|propose|annotate)/$")
 # These public pages lack `Cache-Control: public`, because participants with a cookie see different content.
@@ -52,9 +50,7 @@ class Crawler:
         ids = [each.pk for each in self.territories]
         inside = Q(outward__outside__in=ids) | Q(pk__in=ids)
         self._slugs = set(Territory.objects.filter(inside).values_list("slug", flat=True))
-        members = Territory.objects.filter(outward__outside__in=ids).exclude(pk__in=ids)
-        closest_last = members.order_by("-outward__distance")
-        self._group_slugs = dict(closest_last.values_list("slug", "outward__outside__slug"))
+        self.sharing = sharing.Sharing(self.territories)
         related = Territory.objects.filter(inside | Q(inward__inside__in=ids))
         self._territory_ids = {0, *related.values_list("pk", flat=True)}
 
@@ -62,7 +58,7 @@ class Crawler:
         """Fetch those of these URLs that are new, and follow their links."""
         queue = deque(urls)
         while queue:
-            url = self.get_canonical_url(queue.popleft())
+            url = self.sharing.get_canonical_url(queue.popleft())
             if url not in self._seen:
                 self._seen.add(url)
                 found = (engine.normalize_url(link, url, self.origin) for link in self._save(url))
@@ -74,13 +70,6 @@ class Crawler:
         for url in urls:
             self.pages.pop(url, None)
         self.crawl(urls)
-
-    def get_canonical_url(self, url: str) -> str:
-        """Return the group's URL for a list that its communes share, so that the list is copied once."""
-        found = POOLED.match(url)
-        if found and found[1] in self._group_slugs:
-            return f"/t/{self._group_slugs[found[1]]}/{found[2]}"
-        return url
 
     def _save(self, url: str) -> list[str]:
         """Save a URL if it belongs in the copy, and return its links."""

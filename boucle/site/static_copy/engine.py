@@ -42,6 +42,14 @@ def normalize_url(link: str, base: str, origin: str) -> str:
     return f"{parts.path}?{kept}" if kept else parts.path
 
 
+def split_url(url: str) -> tuple[str, str]:
+    """Return the slug of a territory's URL, and what follows it. Both are empty for any other URL."""
+    if not url.startswith("/t/"):
+        return "", ""
+    slug, _, page = url.removeprefix("/t/").partition("/")
+    return slug, page
+
+
 def get_file_name(url: str) -> str:
     path, _, query = url.partition("?")
     suffix = f"-{hashlib.sha256(query.encode()).hexdigest()[:12]}" if query else ""

@@ -4,7 +4,7 @@ import json
 import re
 import zlib
 from collections.abc import Callable, Iterable, Sequence
-from functools import partial
+from functools import cache, partial
 from itertools import chain
 from pathlib import Path
 from typing import Any
@@ -27,6 +27,7 @@ from boucle.site.static_copy.crawler import Crawler, ExportError
 
 DATE_SCRIPT, UNAVAILABLE_PAGE = "/saved-date.js", "/unavailable.html"
 DATE_PLACEHOLDER = '<time id="saved-at"></time>'
+ANY_COMMUNE = "/t/~/"  # stands for each commune in a shared page
 SCRIPTS = ("territories/map.js", "site/saved_search.js")
 MAP_FILES = ("leaflet/leaflet.js", "leaflet/leaflet.css", "territories/leaflet_map.js", "territories/map.css")
 MAX_WORDS = 400  # distinct words indexed per page
@@ -77,6 +78,7 @@ class _SiteCopy:
         self.places = {each.slug: each for each in queries.list_places(territories)}
         self.rows: list[dict[str, Any]] = []
         self.earlier_files: set[str] = set()  # those that a partial copy leaves in place, and may link to
+        self.aliases: set[str] = set()  # the URLs of communes that hold a page of their group
         is_alone = len(territories) == 1
         self.phone = find_help_phone(self.territory) if is_alone else ""
         home = reverse("site:territory", args=[self.territory.slug]) if is_alone else "/"
@@ -85,6 +87,7 @@ class _SiteCopy:
         self.calls_by_slug = {"": self.render("call")}
 
     def crawl_alerts(self) -> None:
+        self.crawler.sharing.refresh()
         self.crawler.reload([self.home, *queries.list_alert_urls(self.territories)])
         self._require_home()
 
@@ -138,20 +141,29 @@ class _SiteCopy:
         builders: dict[str, Callable[[], bytes]] = {
             url: partial(self._copy_page, url, url) for url in self.crawler.pages
         }
+        for url in self.crawler.pages:
+            build = cache(partial(self._copy_shared_page, url))
+            for alias in self.crawler.sharing.list_aliases(url):
+                self.aliases.add(alias)
+                builders[alias] = partial(_fill_commune, build, alias)
         builders["/"] = partial(self._copy_page, "/", self.home)
         builders[engine.CALL_PAGE] = partial(self._build_page, engine.CALL_PAGE, self.render("call_page"))
         if not self.is_partial:
             builders[engine.SEARCH_PAGE] = self._build_search_page
         return builders
 
-    def _copy_page(self, url: str, live_url: str) -> bytes:
+    def _copy_shared_page(self, live_url: str) -> bytes:
+        slug, page = engine.split_url(live_url)
+        return self._copy_page(ANY_COMMUNE + page, live_url, group=self.places[slug])
+
+    def _copy_page(self, url: str, live_url: str, group: Territory | None = None) -> bytes:
         page = self._load_page(live_url)
         engine.replace_forms(page, self.search_form, self._render_whom_to_call(live_url))
-        return self._convert_to_static(page, url, live_url)
+        return self._convert_to_static(page, url, live_url, group)
 
     def _render_whom_to_call(self, url: str) -> str:
         """A commune's page gives its own town hall's number."""
-        slug = url.split("/")[2] if url.startswith("/t/") else ""
+        slug = engine.split_url(url)[0]
         if slug not in self.calls_by_slug:
             place = self.places[slug]
             self.calls_by_slug[slug] = self.render(
@@ -186,19 +198,21 @@ class _SiteCopy:
         page.find(".//title").text = f"{engine.get_text(main.find('.//h1'))} · {self.territory.name}"
         return self._convert_to_static(page, url, self.home)
 
-    def _convert_to_static(self, page: Any, url: str, live_url: str) -> bytes:
-        engine.add_banner_and_noindex(page, self.render("banner", has_own_date=self.is_partial))
+    def _convert_to_static(self, page: Any, url: str, live_url: str, group: Territory | None = None) -> bytes:
+        engine.add_banner_and_noindex(page, self.render("banner", has_own_date=self.is_partial, group=group))
         engine.rewrite_links(page, partial(self._convert_link, live_url, url))
-        page.get_element_by_id("saved-live").set("href", self.crawler.origin + live_url)
+        page.get_element_by_id("saved-live").set("href", self.crawler.origin + (url if group else live_url))
         return engine.serialize_page(page)
 
     def _convert_link(self, base: str, page_url: str, link: str) -> str:
         crawler = self.crawler
-        url = crawler.get_canonical_url(engine.normalize_url(link, base, crawler.origin))
+        url = engine.normalize_url(link, base, crawler.origin)
         if not url:
             return link
+        if url not in self.aliases:
+            url = crawler.sharing.get_canonical_url(url)
         is_earlier = unquote(engine.get_file_name(url)) in self.earlier_files
-        is_saved = is_earlier or url in crawler.pages or url in crawler.files
+        is_saved = is_earlier or url in self.aliases or url in crawler.pages or url in crawler.files
         if is_saved or url in ("/", engine.SEARCH_PAGE) or "{z}" in url:
             fragment = urlsplit(link).fragment
             return engine.get_relative_link(url, page_url) + (f"#{fragment}" if fragment else "")
@@ -219,6 +233,9 @@ class _SiteCopy:
                 "title": title,
                 "words": _extract_search_words(engine.get_text(page.find(".//main"))),
             }
+        for slug, place in self.places.items():
+            if (home := reverse("site:territory", args=[slug])) in self.aliases:
+                pages[home] = {"url": home, "title": place.name, "words": _extract_search_words(place.name)}
         places = []
         for row in (row for row in self.rows if row.get("lat") is not None):
             title = row.get("name") or row["title"]
@@ -228,6 +245,11 @@ class _SiteCopy:
             places.append({**entry, "url": row["url"], "lat": str(row["lat"]), "lon": str(row["lon"])})
         placed = {row["url"] for row in self.rows if row.get("lat") is not None and "name" not in row}
         return places + sorted((each for url, each in pages.items() if url not in placed), key=lambda each: each["url"])
+
+
+def _fill_commune(build: Callable[[], bytes], url: str) -> bytes:
+    """Make "Try the live site" lead to the commune's own page."""
+    return build().replace(ANY_COMMUNE.encode(), f"/t/{engine.split_url(url)[0]}/".encode(), 1)
 
 
 def _extract_search_words(content: str) -> str:
