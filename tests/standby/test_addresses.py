@@ -1,10 +1,21 @@
 """A stored address comes back from the laptop as one value."""
 
-import pytest
+from functools import partial
+from uuid import uuid4
 
-from boucle.during.crisis.models import AlertSubscriber
+import pytest
+from django.db import transaction
+
+from boucle.during.cases.enums import CaseKind
+from boucle.during.cases.models import Case
+from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.models import AlertSubscriber, Room
+from boucle.during.crisis.people.actions import new_cases, placing
+from boucle.during.crisis.zones import actions as zones
+from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.addresses import reader, refresh
 from boucle.standby.journals import changes
+from boucle.standby.journals.actions import reconcile
 from boucle.standby.journals.actions.rows import Merge
 from tests import scenes
 from tests.during.crisis.subscribers.helpers import subscribe
@@ -34,3 +45,46 @@ def test_the_journal_of_a_release_without_keys_still_applies(subscriber):
     assert Merge({}).apply_all([changes.parse_change(written)]) == []
     refresh.read_missing()
     assert AlertSubscriber.objects.get().address_parts["house"] == "2|01269|rue four|"
+
+
+def merge_apart(case, on_laptop, on_site):
+    old = changes.load_row(Case, case.pk)
+    with transaction.atomic():
+        on_laptop()
+        new = changes.load_row(Case, case.pk)
+        transaction.set_rollback(True)
+    on_site()
+    merge = Merge({})
+    assert merge.apply_all([changes.Change(Case, old, new)]) == []
+    reconcile.reconcile(merge)
+    return Case.objects.get(pk=case.pk)
+
+
+def add_household(address):
+    situation = Room.objects.get().situation
+    draft = new_cases.CaseDraft(kind=CaseKind.HOUSEHOLD, name="Odile Gentiane", size=2)
+    home = reader.read_address(address, situation.territory)
+    return new_cases.add_row(situation=situation, draft=draft.with_address(home), key="staff:1")[0]
+
+
+def place(case, address):
+    chosen = reader.read_address(address, case.territory)
+    placing.place_case(case=Case.objects.get(pk=case.pk), chosen=chosen, user=None)
+
+
+def evacuate():
+    draft = zones.ZoneDraft(uuid4(), ZoneKind.EVACUATED, "Centre", ["Rue du Four", "Rue du Lavoir"])
+    zones.create_zone(room=Room.objects.get(), user=User.objects.get(name="Mayor"), draft=draft, is_public=False)
+
+
+def test_a_household_that_both_sides_placed_is_at_the_door_of_the_address_that_is_kept(subscriber):
+    evacuate()
+    case = add_household("1 rue du Four")
+    case = merge_apart(case, partial(place, case, "1 rue du Lavoir"), partial(place, case, "3 rue du Four"))
+    assert (case.street, case.number, case.door) == ("Rue du Four", 3, case.location.house_key)
+
+
+def test_a_household_placed_on_the_laptop_moves_to_its_door_under_the_site_s_order(subscriber):
+    case = add_household("1 rue du Four")
+    case = merge_apart(case, partial(place, case, "2 rue du Lavoir"), evacuate)
+    assert (case.street, case.number, case.door) == ("Rue du Lavoir", 2, case.location.house_key)

@@ -2,12 +2,15 @@
 
 from datetime import datetime
 
-from django.db.models import Q
+from django.db.models import F, Q
 from django.utils.translation import gettext as _
 
+from boucle.during.cases.models import DOOR_FIELDS, Case
+from boucle.during.cases.queries import IS_ADDRESS
 from boucle.during.crisis.closure.actions.merge import move_late_rows
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Commitment, Household, Team, TeamMember
+from boucle.during.crisis.orders.addresses import Doors
 from boucle.during.crisis.people.actions import stays as stays_actions
 from boucle.during.crisis.team.actions import teams
 from boucle.foundation.situations.models import Situation
@@ -19,6 +22,7 @@ def reconcile(merge: Merge, apart_since: datetime | None = None) -> None:
     _replace_added_teams()
     move_late_rows()
     _merge_teams(merge)
+    _assign_doors(merge)
     stays = [pk for label, pk in merge.contested if label == "watch.Household"]
     for stay in Household.objects.filter(pk__in=stays).exclude(name="").select_related("shelter__room__situation"):
         stays_actions.record_stays(situation=stay.shelter.room.situation, stays=[stay])
@@ -40,6 +44,20 @@ def _merge_teams(merge: Merge) -> None:
     if any(each.model in (Team, TeamMember, Task) for each in merge.applied):
         for situation in Situation.objects.running().filter(pk__in=Team.objects.values("situation")):
             teams.merge_namesakes(situation=situation)
+
+
+def _assign_doors(merge: Merge) -> None:
+    """Columns merge one by one, so a household could have one side's street and the other's number or address."""
+    ids = [pk for label, pk in merge.contested if label == "cases.Case"]
+    # A linked row that has another address may have lent its door.
+    lenders = Case.objects.filter(merged_into__in=ids).exclude(address="").exclude(address=F("merged_into__address"))
+    cases = Case.objects.filter(pk__in=ids).exclude(IS_ADDRESS | Q(street="") | Q(pk__in=lenders.values("merged_into")))
+    for situation in Situation.objects.filter(pk__in=cases.values("situation")):
+        doors = Doors(situation)
+        for case in cases.filter(situation=situation):
+            if case.location.house_key:
+                doors.assign(case)
+                case.save(update_fields=DOOR_FIELDS)
 
 
 def _keep_crossed_releases(merge: Merge, apart_since: datetime) -> None:
