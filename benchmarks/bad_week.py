@@ -3,12 +3,14 @@
 python -m benchmarks.bad_week [--postgresql]
 
 The site, its mail server and the clients all run on this machine. Reports what was acknowledged, lost, duplicated and
-late. BENCH_SECONDS is the duration of each fault.
+late, and the stored addresses and open items that differ from their rebuild.
+BENCH_SECONDS is the duration of each fault.
 """
 
 import contextlib
 import http.client
 import itertools
+import json
 import os
 import resource
 import signal
@@ -20,11 +22,13 @@ import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
 from benchmarks import figures
+from benchmarks.bad_week_crisis import Resident
 from benchmarks.bad_week_mail import MailServer
 from tests import postgresql
 from tests.journeys import servers
@@ -32,6 +36,7 @@ from tests.journeys.kill_helpers import connected, propose
 
 FAULT_SECONDS = float(os.environ.get("BENCH_SECONDS", "25"))
 WRITE_INTERVAL_SECONDS = 0.2
+RESIDENT_EVERY = 5  # fiches
 MAX_WRITE_SECONDS = 2.0  # while the database and web processes are healthy
 MIN_HANG_SECONDS = 0.0
 RETRY_TIMEOUT_SECONDS = 180.0  # per fiche
@@ -55,13 +60,18 @@ ROW_COUNTS_SQL = (
 
 @dataclass
 class Clients:
-    """Each client submits one fiche, retries with the same key until acknowledged, and expects one email."""
+    """Each client submits one fiche, retries with the same key until acknowledged, and expects one email.
+
+    Residents ask for transport meanwhile, and retry likewise.
+    """
 
     key: str
     address: str
     fault: str = "nothing"
     is_degraded: bool = False  # database or web processes are down, so writes may wait
     acknowledged: dict[str, float] = field(default_factory=dict)  # client → time
+    fiches: int = 0
+    residents: int = 0
     slow: Counter[str] = field(default_factory=Counter)  # fault → unexpectedly slow writes
     longest: dict[str, float] = field(default_factory=dict)
     stopped: threading.Event = field(default_factory=threading.Event)
@@ -71,11 +81,23 @@ class Clients:
         for number in itertools.count():
             if self.stopped.wait(WRITE_INTERVAL_SECONDS):
                 return
-            thread = threading.Thread(target=self.write, args=[f"personne-{number}"])
-            self.threads.append(thread)
-            thread.start()
+            self.fiches += 1
+            self.start(partial(self.propose, f"personne-{number}"))
+            if number % RESIDENT_EVERY == 0:
+                self.residents += 1
+                self.start(Resident(self.residents).ask_for_transport)
 
-    def write(self, who: str) -> None:
+    def start(self, send: Callable[[http.client.HTTPConnection], bool]) -> None:
+        thread = threading.Thread(target=self.write, args=[send])
+        self.threads.append(thread)
+        thread.start()
+
+    def propose(self, who: str, connection: http.client.HTTPConnection) -> bool:
+        if propose(connection, self.key, f"Soupe de {who}", f"{who}@example.org")[0] == 201:
+            self.acknowledged[who] = time.monotonic()
+        return who in self.acknowledged
+
+    def write(self, send: Callable[[http.client.HTTPConnection], bool]) -> None:
         """Retry with exponential backoff: retrying all at once would keep a struggling server down."""
         deadline, pause = time.monotonic() + RETRY_TIMEOUT_SECONDS, 0.5
         while time.monotonic() < deadline:
@@ -84,14 +106,13 @@ class Clients:
                 contextlib.suppress(OSError, http.client.HTTPException, ValueError),
                 connected(urlsplit(self.address)) as connection,
             ):
-                if propose(connection, self.key, f"Soupe de {who}", f"{who}@example.org")[0] == 201:
-                    self.note(who, fault, time.monotonic() - started, may_wait or self.is_degraded)
+                if send(connection):
+                    self.note(fault, time.monotonic() - started, may_wait or self.is_degraded)
                     return
             time.sleep(pause)
             pause = min(MAX_RETRY_DELAY_SECONDS, 2 * pause)
 
-    def note(self, who: str, trouble: str, seconds: float, may_wait: bool) -> None:
-        self.acknowledged[who] = time.monotonic()
+    def note(self, trouble: str, seconds: float, may_wait: bool) -> None:
         self.longest[trouble] = max(seconds, self.longest.get(trouble, 0))
         if seconds > MAX_WRITE_SECONDS and not may_wait:
             self.slow[trouble] += 1
@@ -106,6 +127,7 @@ class Site:
     clients: Clients
     server: servers.Server
     kills: int = 0  # of a worker
+    wrong_items: set[str] = field(default_factory=set)
 
     def list_pids(self) -> list[int]:
         """Return the server's pid, then its worker's, then those of its web processes."""
@@ -222,6 +244,7 @@ def run_faults(
     environment: dict[str, str], key: str, seconds: float, faults: tuple[Callable[[Site, float], None], ...]
 ) -> list[str]:
     """Inject the faults into a prepared installation, print the results and return the failures."""
+    _run_crisis(environment, "start")
     with MailServer() as mail:
         environment = {**environment, **mail.settings}
         server = servers.start(environment, "--workers", "2")
@@ -233,6 +256,7 @@ def run_faults(
             time.sleep(min(5, seconds))
             for fault in faults:
                 fault(site, seconds)
+                _check_items(site)
             clients.stopped.set()
             writing.join()
             for thread in clients.threads:
@@ -242,6 +266,17 @@ def run_faults(
             clients.stopped.set()
             site.server.stop()
         return _report_results(site)
+
+
+def _check_items(site: Site) -> None:
+    """Compare them before a worker corrects them. This holds the write lock, so writes may wait."""
+    with site.mark_fault("open items are compared", is_database_ill=True):
+        site.wrong_items.update(_run_crisis(site.environment, "check")["items"])
+
+
+def _run_crisis(environment: dict[str, str], verb: str) -> Any:
+    command = [sys.executable, "-m", "benchmarks.bad_week_crisis", verb]
+    return json.loads(subprocess.run(command, env=environment, check=True, stdout=subprocess.PIPE).stdout)
 
 
 def _wait_for_emails(site: Site) -> None:
@@ -261,18 +296,30 @@ def _report_results(site: Site) -> list[str]:
     unsent = sum(who not in mail.arrived for who in clients.acknowledged)
     twice = sum(len(timestamps) == 2 for timestamps in mail.arrived.values())
     more = sum(len(timestamps) > 2 for timestamps in mail.arrived.values())
-    unacknowledged = len(clients.threads) - len(clients.acknowledged)
+    unacknowledged = clients.fiches - len(clients.acknowledged)
     delays = sorted(mail.arrived[who][0] - when for who, when in clients.acknowledged.items() if who in mail.arrived)
     known = len(figures.missed)
-    figures.report(f"of {len(clients.threads)} fiches, lost", lost, at_most=0)
+    figures.report(f"of {clients.fiches} fiches, lost", lost, at_most=0)
     figures.report("doubled or never acknowledged", duplicates + unacknowledged, at_most=0)
-    figures.report("emails lost or sent three times", unsent + more, at_most=0)
+    figures.report("emails lost", unsent, at_most=0)
+    figures.report("emails sent three times", more, at_most=0)
     figures.report("emails sent twice", twice, at_most=MAX_EMAILS_IN_FLIGHT * site.kills)
     figures.report("longest email delay", delays[-1], "s")
     figures.report(f"writes over {MAX_WRITE_SECONDS:.0f} s with the site up", clients.slow.total(), at_most=0)
     fault = max(clients.longest, key=clients.longest.__getitem__)
     figures.report(f"longest write (fault: {fault})", clients.longest[fault], "s")
+    _report_crisis(site)
     return figures.missed[known:]
+
+
+def _report_crisis(site: Site) -> None:
+    found = _run_crisis(site.environment, "check")
+    count = site.clients.residents
+    waiting = Counter(found["waiting"])
+    wrong = sum(waiting[f"Foyer {house}"] != 1 for house in range(1, count + 1))
+    figures.report(f"of {count} households, lost, doubled, misplaced or without an open item", wrong, at_most=0)
+    figures.report("stored addresses unlike a new reading", len(found["addresses"]), at_most=0)
+    figures.report("open items unlike their rebuild", len(site.wrong_items.union(found["items"])), at_most=0)
 
 
 def _prepare_site(environment: dict[str, str]) -> str:

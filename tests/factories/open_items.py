@@ -1,5 +1,7 @@
 """Read the open items as pages and reminders get them."""
 
+from django.db import transaction
+
 from boucle.during.crisis.open_items import queries, ranking, worklist
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.open_items import queries as stored_queries
@@ -14,6 +16,13 @@ def list_items(*kinds: str) -> list[OpenItem]:
 
 def list_unattended(**filters) -> list[OpenItem]:
     return [item for _row, item in ranking.describe(list(queries.select_unattended().filter(**filters)))]
+
+
+@transaction.atomic
+def list_differences_under_lock() -> list[str]:
+    """For a site whose server and worker are writing meanwhile."""
+    store.settle()
+    return list_differences()
 
 
 def list_differences() -> list[str]:

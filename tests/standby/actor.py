@@ -17,12 +17,15 @@ from django.test import Client
 
 from boucle.during.cases.actions import reports as people
 from boucle.during.cases.enums import StatusSource
-from boucle.during.cases.models import StatusUpdate
+from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.cases.queries import match_listed
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import Origin, ZoneKind
 from boucle.during.crisis.log.actions import annotations, entries
 from boucle.during.crisis.models import Message, Room, Shelter, Signal
+from boucle.during.crisis.news.actions import intake, staff
+from boucle.during.crisis.news.answers import Answers, What
+from boucle.during.crisis.people.actions import placing
 from boucle.during.crisis.reports import engine, sections
 from boucle.during.crisis.reports.actions import drafts, signatures
 from boucle.during.crisis.resources import actions as resources
@@ -44,6 +47,7 @@ from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.open_items.models import Item
 from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.server.actions import sequences
 from boucle.foundation.server.backups import dump, restore
@@ -52,6 +56,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.tasks import actions as tasks
 from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.addresses import reader
 from boucle.standby.journals import changes, comparison
 from boucle.standby.journals.actions import conflicts, receive
 from boucle.standby.laptop import state
@@ -59,9 +64,24 @@ from boucle.standby.models import Conflict, StandbyError
 from boucle.standby.pairing import actions as pairing
 from tests.during.crisis.alerts_helpers import draft as alert_draft
 from tests.during.crisis.subscribers.helpers import subscribe
-from tests.factories import contributions, mutual_aid, rooms
+from tests.factories import addresses, contributions, mutual_aid, open_items, rooms, stored_addresses
 
 SUBSCRIBERS = ("+33639980001", "+33639980002")
+STREETS = ("Rue des Tanneurs", "Avenue des Tanneurs", "Rue du Moulin", "Rue des Canaris")
+HOUSES = [
+    (str(number), "", street, "69500", "69029", "Bron", 45.733 + at * 0.002, 4.913 + number * 0.0002)
+    for at, street in enumerate(STREETS)
+    for number in (3, 7, 12)
+]
+# As people write them. The last two are ambiguous and unknown.
+ADDRESSES = (
+    "3 rue du Moulin",
+    "r. du moulin 3",
+    "7, RUE DU MOULIN 69500 Bron",
+    "12 av des Tanneurs",
+    "7 Tanneurs",
+    "4 clos Perdu",
+)
 
 
 def select_fact(label, filters):
@@ -78,6 +98,7 @@ class Actor:
     def set_up(self):
         contributions.theme(), contributions.theme("hebergement")
         crew = rooms.crew()
+        addresses.load(HOUSES)
         User.objects.filter(pk=crew.mayor.pk).update(is_staff=True, password="a hash that stays at home")
         for number in SUBSCRIBERS:
             subscribe(crew, number)
@@ -145,6 +166,9 @@ class Actor:
             raise NotAllowedError("nothing to act on")
         return self.random.choice(rows)
 
+    def pick_address(self):
+        return reader.read_address(self.random.choice(ADDRESSES), self.place)
+
     def start_crisis(self, mark):
         same = find_same_crisis(self.place, Nature.REAL, None)
         draft = workspace_actions.CrisisDraft(
@@ -185,6 +209,20 @@ class Actor:
         ingest.ingest_messages(room=self.room, drafts=[ingest.MessageDraft(text, Origin.RESIDENT)])
         yield "watch.Message", {"text": text, "received_at": self.now}
 
+    def take_news(self, mark):
+        home = self.pick_address()
+        what = self.random.choice([What.DANGER, What.TRANSPORT, What.MISSING, What.SAFE])
+        answers = Answers(key=uuid.uuid4(), place=self.place, what=what, location=home, name=mark, size=2)
+        intake.take_answers(answers=answers, desk=staff.StaffDesk(**self.common))
+        yield "cases.Case", {"name": mark, "address": home.words}
+
+    def place_household(self, mark):
+        cases = self.room.situation.held_cases.filter(name__contains="repère", merged_into=None).exclude(address="")
+        case = self.pick(cases.exclude(address_parts__has_key="is_confirmed"))
+        house = reader.read_address(f"7 {self.random.choice(STREETS)}", self.place)
+        placing.place_case(case=case, chosen=house, user=self.user)
+        yield "cases.Case", {"name": case.name, "address_parts__house": house.key}
+
     def end_signal(self, mark):
         signal = self.pick(self.room.signals.filter(ended_at=None, merged_into=None))
         triage.end_signal(signal=signal, user=self.user, outcome=mark)
@@ -211,7 +249,8 @@ class Actor:
         yield "exchange.Need", {"contribution__text": mark, "contribution__contacts__name": "Odile"}
 
     def open_shelter(self, mark):
-        opening.open_shelter(draft=opening.ShelterDraft(mark, capacity=4), form_key=uuid.uuid4(), **self.common)
+        draft = opening.ShelterDraft(mark, "12 r. des Canaris", capacity=4)
+        opening.open_shelter(draft=draft, form_key=uuid.uuid4(), **self.common)
         yield "watch.Shelter", {"name": mark, "opened_at": self.now, "fiche__state": "published"}
 
     def shelter_the_same_family(self, mark):
@@ -222,11 +261,12 @@ class Actor:
         yield "watch.Household", {"name": mark, "shelter__name": draft.name}
 
     def check_in(self, mark):
-        households = [register.HouseholdDraft(mark, 2)]
+        home = self.pick_address()
+        households = [register.HouseholdDraft(mark, 2, address=home.words)]
         register.check_in(
             shelter=self.pick(self.room.shelters), user=self.user, drafts=households, form_key=uuid.uuid4()
         )
-        yield "watch.Household", {"name": mark, "arrived_at": self.now}
+        yield "watch.Household", {"name": mark, "arrived_at": self.now, "address": home.words}
 
     def commit_resource(self, mark):
         resources.add_resource(name=mark, quantity=2, is_team=False, form_key=uuid.uuid4(), **self.common)
@@ -334,13 +374,37 @@ class Actor:
     def list_violations(self, facts, first_room):
         """Return what is neither on the site exactly once nor in a conflict, and every broken invariant."""
         held = str(list(Conflict.objects.filter(settled_at=None).values_list("changes", flat=True)))
+        facts = [fact for fact in facts if not self.is_placed_otherwise(fact, facts)]
         counts = [(mark, label, select_fact(label, filters).count()) for mark, label, filters in facts]
         wrong = [each for each in counts if each[2] != 1 and not (each[2] == 0 and each[0] in held)]
         wrong += lifecycle_queries.iter_broken_histories(Contribution.objects.filter(situation__gte=first_room))
         for room in Room.objects.filter(pk__gte=first_room):
             wrong += self.list_room_violations(room)
+        wrong += self.list_wrong_items()
+        wrong += self.list_wrong_addresses()
         lines = StatusUpdate.objects.filter(place__contains="repère").values_list("case", "place", "status", "at")
         return wrong + [("doubled", *each) for each in lines.annotate(count=Count("pk")).filter(count__gt=1)]
+
+    def is_placed_otherwise(self, fact, facts):
+        """If both sides place one household, only one answer is kept."""
+        placings = [each for each in facts if "address_parts__house" in each[2]]
+        rivals = [each for each in placings if each != fact and each[2]["name"] == fact[2].get("name")]
+        return fact in placings and bool(self.keep_present(rivals))
+
+    def list_wrong_items(self):
+        return [("wrong open item", key) for key in open_items.list_differences_under_lock()]
+
+    def list_wrong_addresses(self):
+        households = Case.objects.filter(merged_into=None).exclude(kind="address").exclude(door="")
+        households = households.exclude(pk__in=Case.objects.exclude(merged_into=None).values("merged_into"))
+        doors = [("wrong door", each.name, each.door) for each in households if each.door != each.location.house_key]
+        return doors + [("wrong address", each) for each in stored_addresses.list_differences()]
+
+    def count_items(self):
+        return Item.objects.count()
+
+    def list_address_keys(self):
+        return stored_addresses.list_keys()
 
     def list_room_violations(self, room):
         if sorted(room.entries.values_list("number", flat=True)) != list(range(1, room.last_line + 1)):

@@ -37,6 +37,7 @@ OPERATIONS = [
     *OPENING,
     *"start_crisis strike_line finish_task drop_task end_signal merge_signals report_as_resident ask_for_help".split(),
     *"check_in commit_resource end_zone record_call report_status send_alert sign_report".split(),
+    *["take_news", "place_household"] * 2,
 ]
 FAULTS = ("502", "lost answer", "truncated")
 CSRF = "a" * 32
@@ -210,6 +211,19 @@ class Town:
         twice = [each for each, count in sent.items() if count > 1]
         return self.site.call("list_violations", self.facts, self.room) + twice
 
+    def compare_addresses(self):
+        """Return the stored addresses that only one side has. The laptop opens its copy only when it takes over."""
+        self.press("take_over")
+        for _attempt in range(3):  # the workers may still be writing
+            self.exchange()
+            site, laptop = (set(side.call("list_address_keys")) for side in (self.site, self.laptop))
+            if site == laptop:
+                break
+        self.link.fault = ""
+        self.press("hand_back")
+        self.totals["addresses"] = len(site)
+        return [["only on the site" if each in site else "only on the laptop", each] for each in sorted(site ^ laptop)]
+
     def exchange(self, *meanwhile):
         """Bring the link back for one exchange, during which the laptop runs these operations."""
         self.link.during_copy = [partial(self.operate, self.laptop, name) for name in meanwhile]
@@ -246,6 +260,7 @@ class Town:
         if back_up_at == -1:
             self.back_up()
         self.open_crisis(crisis)
+        self.operate(self.site, "take_news", crisis=crisis)
         self.exchange()
         self.press("take_over")
         assert self.state["mode"] == "active"
@@ -257,6 +272,7 @@ class Town:
                 self.lose_server()
             side = rng.choice([self.site, self.laptop, self.laptop])
             self.operate(side, rng.choice(OPERATIONS), minutes if side is self.laptop else 0, crisis)
+            violations += side.call("list_wrong_items")  # an exchange would rebuild them
             if rng.random() < link_rate / 2:
                 self.link.fault = rng.choice(FAULTS)
                 self.press("synchronize")
@@ -275,11 +291,14 @@ class Town:
                     self.upload(files[-1])
                 self.press("resume")
                 self.totals["resumed"] += 1
+        violations += [["laptop", *each] for each in self.laptop.call("list_wrong_addresses")]
         self.hand_back(rng, files, rng.random() < kill_rate)
         violations += self.list_violations()
         self.totals["conflicts"] += len(self.site.call("settle_conflicts", seed))
         self.facts = []
         violations += self.list_violations()
+        violations += self.compare_addresses()
+        self.totals["open items"] += self.site.call("count_items")
         self.site.call("end_night")
         return violations
 

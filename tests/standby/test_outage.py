@@ -256,4 +256,4 @@ def test_a_laptop_on_standby_keeps_its_copy_until_somebody_chooses(town):
 def test_random_outages_lose_nothing_and_send_nothing_twice(town):
     for seed in range(1, 26):
         assert town.run_outage(seed, kill_rate=0.25) == [], seed
-    assert all(town.totals[name] for name in ("kills", "restores", "conflicts", "alert SMS"))
+    assert all(town.totals[name] for name in ("kills", "restores", "conflicts", "alert SMS", "addresses", "open items"))
