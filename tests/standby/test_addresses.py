@@ -10,6 +10,7 @@ from boucle.during.cases.enums import CaseKind
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import AlertSubscriber, Room
+from boucle.during.crisis.orders.actions import roll
 from boucle.during.crisis.people.actions import new_cases, placing
 from boucle.during.crisis.zones import actions as zones
 from boucle.foundation.accounts.models import User
@@ -88,3 +89,18 @@ def test_a_household_placed_on_the_laptop_moves_to_its_door_under_the_site_s_ord
     case = add_household("1 rue du Four")
     case = merge_apart(case, partial(place, case, "2 rue du Lavoir"), evacuate)
     assert (case.street, case.number, case.door) == ("Rue du Lavoir", 2, case.location.house_key)
+
+
+def test_a_household_added_on_the_laptop_comes_under_the_site_s_order_unless_a_member_said_otherwise(subscriber):
+    with transaction.atomic():
+        row = changes.load_row(Case, add_household("1 rue du Four").pk) | {"id": 1_000_001}
+        transaction.set_rollback(True)
+    evacuate()
+    merge = Merge({})
+    merge.apply_all([changes.Change(Case, None, row)])
+    reconcile.reconcile(merge)
+    case = Case.objects.get(key="staff:1")
+    assert case.is_evacuating
+    roll.remove_from_zone(case=case, user=User.objects.get(name="Mayor"))
+    reconcile.reconcile(merge)
+    assert not Case.objects.get(key="staff:1").is_evacuating

@@ -9,13 +9,15 @@ from boucle.during.cases.models import DOOR_FIELDS, Case
 from boucle.during.cases.queries import IS_ADDRESS
 from boucle.during.crisis.closure.actions.merge import move_late_rows
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Commitment, Household, Team, TeamMember
-from boucle.during.crisis.orders.addresses import Doors
+from boucle.during.crisis.models import Commitment, Household, Team, TeamMember, Zone
+from boucle.during.crisis.orders.actions import roll
+from boucle.during.crisis.orders.addresses import Doors, select_evacuated_zones
 from boucle.during.crisis.people.actions import stays as stays_actions
 from boucle.during.crisis.team.actions import teams
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
 from boucle.standby.journals.actions.rows import Merge
+from boucle.standby.journals.changes import Change
 
 
 def reconcile(merge: Merge, apart_since: datetime | None = None) -> None:
@@ -26,6 +28,7 @@ def reconcile(merge: Merge, apart_since: datetime | None = None) -> None:
     stays = [pk for label, pk in merge.contested if label == "watch.Household"]
     for stay in Household.objects.filter(pk__in=stays).exclude(name="").select_related("shelter__room__situation"):
         stays_actions.record_stays(situation=stay.shelter.room.situation, stays=[stay])
+    _apply_orders(merge)
     if apart_since:
         _keep_crossed_releases(merge, apart_since)
 
@@ -58,6 +61,18 @@ def _assign_doors(merge: Merge) -> None:
             if case.location.house_key:
                 doors.assign(case)
                 case.save(update_fields=DOOR_FIELDS)
+
+
+def _apply_orders(merge: Merge) -> None:
+    """One side may have evacuated a street while the other heard of somebody who lives there."""
+    if any(each.model is Zone or _gives_address(each) for each in merge.applied):
+        for situation in Situation.objects.running():
+            for zone in select_evacuated_zones(situation):
+                roll.order_newcomers(zone=zone)
+
+
+def _gives_address(change: Change) -> bool:
+    return change.row.get("address_parts") != (change.old or {}).get("address_parts")
 
 
 def _keep_crossed_releases(merge: Merge, apart_since: datetime) -> None:

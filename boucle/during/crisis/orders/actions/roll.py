@@ -5,7 +5,7 @@ from typing import Any
 
 import orjson
 from django.db import connection, transaction
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, Q
 
 from boucle.during.cases import queries
 from boucle.during.cases.actions import listing, sharing, status
@@ -58,20 +58,30 @@ def complete_evacuation(*, zone: Zone) -> None:
     """List the doors and people that a better reading of addresses puts inside. News given since the order holds."""
     impact = Impact(zone)
     _list_addresses(zone, impact)
-    listed = set(
-        queries.select_all(zone.room.situation)
-        .filter(queries.IS_NAMED)
-        .exclude(instruction="")
-        .values_list("key", flat=True)
-    )
-    found = _build_named_cases(zone.room, impact)
-    with occupants.follow_shelters(zone.room):
-        order_cases(
-            zone, [each for each in found if each[0].key not in listed and not each[0].is_unlocated], [], is_late=True
-        )
+    _order_unlisted(zone, [each for each in _build_named_cases(zone.room, impact) if not each[0].is_unlocated])
     inside = [case.pk for case in zone.cases.filter(is_unlocated=True) if impact.contains(case.location)]
     for chunk in status.iter_chunks(inside):
         Case.objects.filter(pk__in=chunk).update(is_unlocated=False)
+
+
+@transaction.atomic
+def order_newcomers(*, zone: Zone) -> None:
+    """List those who were recorded where the order was not known, such as on the standby laptop."""
+    outside = StatusUpdate.objects.filter(note=_format_outside_note(), at__gte=zone.created_at).values("case")
+    dismissed = queries.select_all(zone.room.situation).filter(Q(pk__in=outside) | Q(merged_into__in=outside))
+    keys = set(dismissed.values_list("key", flat=True))
+    _order_unlisted(zone, [each for each in _build_named_cases(zone.room, Impact(zone)) if each[0].key not in keys])
+
+
+def _order_unlisted(zone: Zone, found: list[residents.Found]) -> None:
+    instructed = queries.select_all(zone.room.situation).filter(queries.IS_NAMED).exclude(instruction="")
+    keys = set(instructed.values_list("key", flat=True))
+    with occupants.follow_shelters(zone.room):
+        order_cases(zone, [each for each in found if each[0].key not in keys], [], is_late=True)
+
+
+def _format_outside_note() -> str:
+    return site_gettext("The address is outside the zone.")
 
 
 def release_lines(zone: Zone, lines: list[Stretch]) -> None:
@@ -259,7 +269,7 @@ def remove_from_zone(*, case: Case, user: User) -> None:
             zone=None, instruction="", is_unlocated=False, street="", door=""
         )
     update = StatusUpdate(case=case, source=StatusSource.STAFF, user=user, at=clock.now())
-    update.note = site_gettext("The address is outside the zone.")
+    update.note = _format_outside_note()
     if (case.status, case.source) == (CaseStatus.TRANSPORT, StatusSource.ORDER):
         update.status = CaseStatus.TO_WARN
         update.seen_at = case.status_at
