@@ -1,13 +1,19 @@
-"""The vocabulary of headers that all importers share, and the columns that an importer declares.
+"""The header matcher of every import, and the headers that imports share.
 
 Headers are normalised, likeliest first, and separated by "|". An importer lists only those of its own subject.
 """
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+import re
+from collections.abc import Container, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property, lru_cache
 from typing import Any
 
 from boucle.foundation import files
+from boucle.foundation.core import text
+
+Words = frozenset[str]
+PARTICLES = frozenset({"du", "des", "d"})
 
 DAY = "date|jour|day"
 HOUR = "heure|hour|time"
@@ -64,6 +70,13 @@ EMAIL_HEADERS = (  # with those that belong to a person
     ),
 )
 
+# The national register of elected officials (Répertoire national des élus).
+COUNCILLOR_NAME = "nom de l elu"
+COUNCILLOR_FIRST_NAME = "prenom de l elu"
+COUNCILLOR_FUNCTION = "libelle de la fonction"
+COUNCILLOR_COMMUNE = "libelle de la commune"
+COUNCILLOR_COMMUNE_CODE = "code de la commune"
+
 
 @dataclass(frozen=True)
 class Column:
@@ -72,20 +85,99 @@ class Column:
     headers: str  # normalised, likeliest first, separated by "|"
     required: bool = False
 
-    def find_headers(self, headers: Sequence[str]) -> list[str]:
-        """Return those of a file's headers that may name this column, likeliest first."""
-        folded = {header: files.normalize_header(header) for header in headers}
-        return [header for name in self.headers.split("|") for header in headers if folded[header] == name]
+
+@dataclass(frozen=True)
+class Matcher:
+    """The words by which an import knows its columns. It is also the `known` argument of `files.read_table`.
+
+    A header names a field if it has the words of one of its `headers`, in any order; failing that, if it has them
+    once `fillers` are dropped; failing that, if the first of the `patterns` that it holds is that field's.
+    """
+
+    headers: Mapping[str, str] = field(default_factory=dict)  # by field; the first field chooses first
+    fillers: Sequence[Words] = ()  # each set is dropped in turn, unless no word would be left
+    patterns: Mapping[str, str] = field(default_factory=dict)
+    repeated: Container[str] = ()  # the fields that take all their columns
+    public: Container[str] = ()  # the fields that never take a column such as “Adresse (ne pas diffuser)”
+    is_ranked: bool = True  # otherwise a field's headers are equally likely, and the file's order decides
+    reads_brackets: bool = False  # in a list of people, they may say whose column it is: “Tél. (fille)”
+
+    @classmethod
+    def from_keywords(cls, keywords: Mapping[str, str]) -> "Matcher":
+        """Declare words that may be anywhere in a header."""
+        return cls(keywords, patterns={name: rf"\b({words})\b" for name, words in keywords.items()})
+
+    def __contains__(self, header: object) -> bool:
+        return any(key in self._ranks for key in self._list_keys(str(header)))
+
+    def match(self, headers: Sequence[str], taken: Mapping[str, str] | None = None) -> dict[str, str]:
+        """Return {header: field}, where each field has its likeliest header. `taken` is what is already settled."""
+        mapping = dict(taken or {})
+        for name, found in self.find(headers).items():
+            free = [each for each in found if each not in mapping]
+            if name in self.repeated:
+                mapping |= dict.fromkeys(free, name)
+            elif free and name not in mapping.values():
+                mapping[free[0]] = name
+        return mapping
+
+    def find(self, headers: Iterable[str]) -> dict[str, list[str]]:
+        """Return the headers that may name each field, likeliest first."""
+        found: dict[str, dict[str, tuple[int, int]]] = {name: {} for name in (*self.headers, *self.patterns)}
+        for header in headers:
+            for name, rank in self._rank_fields(header).items():
+                if name not in self.public or not files.is_private_header(header):
+                    found[name][header] = rank
+        return {name: sorted(ranks, key=ranks.__getitem__) for name, ranks in found.items()}
+
+    def classify(self, header: str) -> str | None:
+        """Return the likeliest field of one header."""
+        return next(iter(self._rank_fields(header)), None)
+
+    def find_first(self, headers: Sequence[str]) -> dict[str, str]:
+        """Return {field: the first header that is classified as it}."""
+        return {name: header for header in reversed(headers) if (name := self.classify(header))}
+
+    def _rank_fields(self, header: str) -> dict[str, tuple[int, int]]:
+        ranks: dict[str, tuple[int, int]] = {}
+        for step, words in self._list_keys(header):
+            for name, rank in self._ranks.get((step, words), {}).items():
+                ranks.setdefault(name, (step, rank))
+        folded = self._fold(header)
+        for name, pattern in self.patterns.items():
+            if not ranks and re.search(pattern, folded):
+                return {name: (2, 0)}
+        return ranks
+
+    @cached_property
+    def _ranks(self) -> dict[tuple[int, Words], dict[str, int]]:
+        ranks: dict[tuple[int, Words], dict[str, int]] = {}
+        for name, headers in self.headers.items():
+            for rank, header in enumerate(headers.split("|")):
+                for key in self._list_keys(header):
+                    ranks.setdefault(key, {}).setdefault(name, rank if self.is_ranked else 0)
+        return ranks
+
+    def _list_keys(self, header: str) -> list[tuple[int, Words]]:
+        words = frozenset(self._fold(header).split())
+        whole = words - PARTICLES or words
+        short = whole
+        for fillers in self.fillers:
+            short = short - fillers or short
+        return [(0, whole), (1, short)]
+
+    def _fold(self, header: str) -> str:
+        return " ".join(text.tokenize(header)) if self.reads_brackets else files.normalize_header(header)
 
 
-def match_headers(columns: Sequence[Column], headers: Sequence[str], rows: Sequence[files.Row]) -> dict[str, str]:
-    """Map each header to a column's name, or to "". A column takes its likeliest header that has values."""
-    mapping = dict.fromkeys(headers, "")
-    filled = {header for row in rows for header in row.cells}
-    for column in columns:
-        if free := [header for header in column.find_headers(headers) if not mapping[header]]:
-            mapping[next((header for header in free if header in filled), free[0])] = column.name
-    return mapping
+def find_headers(names: str, headers: Iterable[str]) -> list[str]:
+    """Return those of a file's headers that are among `names`, likeliest first."""
+    return _build_matcher(names).find(headers)[""]
+
+
+@lru_cache(maxsize=128)
+def _build_matcher(names: str) -> Matcher:
+    return Matcher({"": names})
 
 
 def drop_copies(headers: Sequence[str], rows: Sequence[files.Row]) -> list[str]:

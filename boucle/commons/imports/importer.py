@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.commons.imports import actions, sheets
-from boucle.commons.imports.columns import Column, match_headers
+from boucle.commons.imports.columns import Column, Matcher
 from boucle.commons.imports.report import Display, Outcome, Record, Report, Row
 from boucle.foundation import files
 from boucle.foundation.core.errors import NotAllowedError
@@ -117,13 +117,20 @@ class Importer(FileImporter, Generic[Record]):
     def prepare(self, rows: list[Row[Record]]) -> None:
         """Look at all the rows before each is parsed. Raise NotAllowedError to refuse the file."""
 
+    @property
+    def matcher(self) -> Matcher:
+        return Matcher({column.name: column.headers for column in self.columns})
+
     def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
-        return match_headers(self.columns, sheet.table.columns, sheet.rows)
+        """A column takes its likeliest header that has values."""
+        headers = sheet.table.columns
+        filled = {header for row in sheet.rows for header in row.cells}
+        taken = self.matcher.match([each for each in headers if each in filled])
+        return dict.fromkeys(headers, "") | self.matcher.match(headers, taken)
 
     def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
-        known = {header for column in self.columns for header in column.headers.split("|")}
         return sheets.read_sheet(
-            file, name=name, sheet=worksheet, known=known, max_rows=self.max_rows, has_headings=self.has_headings
+            file, name=name, sheet=worksheet, known=self.matcher, max_rows=self.max_rows, has_headings=self.has_headings
         )
 
     def list_targets(self, header: str) -> Mapping[str, Any]:
@@ -131,8 +138,8 @@ class Importer(FileImporter, Generic[Record]):
 
     def find_rivals(self, sheet: sheets.Sheet, guessed: Mapping[str, str]) -> dict[str, list[str]]:
         return {
-            column.name: column.find_headers([each for each, name in guessed.items() if name in ("", column.name)])
-            for column in self.columns
+            name: [each for each in headers if guessed[each] in ("", name)]
+            for name, headers in self.matcher.find(guessed).items()
         }
 
     def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[Record]:

@@ -142,7 +142,7 @@ def test_the_estimate_is_preferred_to_the_request() -> None:
 
 
 def test_mel_is_an_email_column() -> None:
-    assert panel_imports.match_columns(["Nom", "Mél"])["email"] == "Mél"
+    assert panel_imports.find_fields(["Nom", "Mél"])["email"] == "Mél"
 
 
 def test_cents_are_rounded_up_and_a_cost_without_tax_is_reported(row):

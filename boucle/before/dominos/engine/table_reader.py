@@ -12,12 +12,12 @@ from typing import Any, BinaryIO
 import numpy as np
 
 from boucle.before.dominos.engine.model import Flags, Longs
+from boucle.commons.imports.columns import Matcher
 from boucle.foundation import files
 from boucle.foundation.core import errors, text
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import numbers, units
 from boucle.foundation.files.engine import encodings
-from boucle.foundation.files.engine.headers import normalize_header
 
 BLOCK_ROWS = 10_000
 FAST_PATH_MIN_BYTES = 10_000_000  # too large to come from a spreadsheet
@@ -94,9 +94,9 @@ def iter_blocks(
     is 18:30 rather than 18.3 hours.
     """
     used = {*names.values(), *needed}
-    aliases = {**{column: column for column in used}, **names}
-    table, is_fast = _open_table(file, [normalize_header(name) for name in aliases])
-    header = resolve_header(table.columns, aliases, file.mapping if isinstance(file, ChosenFile) else {})
+    matcher = build_matcher({**{column: column for column in needed}, **names})
+    table, is_fast = _open_table(file, matcher)
+    header = resolve_header(table.columns, matcher, file.mapping if isinstance(file, ChosenFile) else {})
     if fallback in header and needed[0] not in header:
         header[header.index(fallback)] = needed[0]
     for name in needed:
@@ -119,20 +119,20 @@ def iter_blocks(
     problems += [Problem(note.values.get("line", 1), note.message, note.values, is_kept=True) for note in table.notes]
 
 
-def _simplify_header(name: str) -> str:
-    """Drop a header's unit and filler words, so that “Nb d'habitants desservis” becomes “habitants”."""
-    folded = normalize_header(HEADER_UNIT.sub("", name))
-    return " ".join(word for word in folded.split() if word not in FILLER_WORDS) or folded
+def build_matcher(aliases: Mapping[str, str]) -> Matcher:
+    headers = {column: column for column in aliases.values()}
+    for alias, column in aliases.items():
+        headers[column] += f"|{HEADER_UNIT.sub('', alias)}"
+    return Matcher(headers, [FILLER_WORDS])
 
 
-def resolve_header(columns: Sequence[str], aliases: Mapping[str, str], chosen: Mapping[str, str]) -> list[str]:
+def resolve_header(columns: Sequence[str], matcher: Matcher, chosen: Mapping[str, str]) -> list[str]:
     """Map each header to a column name. Unknown and duplicate headers get a `#` prefix, so parsers ignore them."""
-    known = {_simplify_header(name): column for name, column in aliases.items()}
     # If a header has “(max)”, then “(min)” means minimum and not minutes.
     has_bounds = any("(max" in name.lower() for name in columns)
     header: list[str] = []
     for name in columns:
-        column = known.get(_simplify_header(BOUND.sub(r" \1", name) if has_bounds else name))
+        column = matcher.classify(HEADER_UNIT.sub("", BOUND.sub(r" \1", name) if has_bounds else name))
         column = chosen.get(name, column)
         header.append(column if column and column not in header else f"#{name}")
     return header
@@ -242,7 +242,7 @@ def reject_rows(
     ]
 
 
-def _open_table(file: BinaryIO, known: list[str]) -> tuple[files.Table, bool]:
+def _open_table(file: BinaryIO, known: Matcher) -> tuple[files.Table, bool]:
     """Return the table, and whether its rows are left to the fast path."""
     if file.seek(0, os.SEEK_END) >= FAST_PATH_MIN_BYTES:
         table = files.read_table(file, known=known, max_rows=0)

@@ -6,8 +6,9 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.before.dominos.engine import table_reader
 from boucle.before.dominos.files.parser import SERVICE_ALIASES
-from boucle.foundation.files import UnreadableFileError, normalize_header, read_table
+from boucle.foundation.files import UnreadableFileError, read_table
 from boucle.foundation.files.forms import SPREADSHEET_EXTENSIONS
 
 MAX_UPLOAD_BYTES = 20 * 1024 * 1024
@@ -45,7 +46,7 @@ class UploadForm(forms.Form):
 def _check_rows_fit(file: Any) -> None:
     """The engine reads lists of any length, but the preview holds every row in memory. It reports the other errors."""
     try:
-        read_table(file, known=["id", "name", *map(normalize_header, SERVICE_ALIASES)])
+        read_table(file, known=table_reader.build_matcher(SERVICE_ALIASES))
     except UnreadableFileError as error:
         if error.is_about_limits:
             raise forms.ValidationError(f"{file.name}: {_(error.message)}") from error

@@ -52,14 +52,13 @@ class InventoryReader(ListReader):
     columns: str
 
     def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
-        known = [files.normalize_header(each) for each in (*self.aliases, *self.aliases.values())]
+        known = table_reader.build_matcher(self.aliases)
         table = files.read_table(file, known=known, sheet=worksheet, max_rows=SAMPLE_ROWS)
         return sheets.Sheet(table, list(table.rows), [])
 
     def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
-        aliases = {**{each: each for each in self.aliases.values()}, **self.aliases}
         headers = sheet.table.columns
-        names = table_reader.resolve_header(headers, aliases, {})
+        names = table_reader.resolve_header(headers, table_reader.build_matcher(self.aliases), {})
         return {header: "" if name.startswith("#") else name for header, name in zip(headers, names, strict=True)}
 
     def list_targets(self, header: str) -> Mapping[str, Any]:

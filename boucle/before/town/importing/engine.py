@@ -5,14 +5,14 @@ from collections.abc import Mapping, Sequence
 from itertools import takewhile
 
 from boucle.commons.imports import columns as vocabulary
+from boucle.commons.imports.columns import Matcher, find_headers
 from boucle.commons.opendata.engine import column_content, synonyms
 from boucle.foundation.files.engine.headers import is_private_header, normalize_header
 
 SITE_HEADERS = "site|batiment"
-COUNCILLOR_HEADER = "nom de l'elu"  # in the Répertoire national des élus
 PEOPLE_WORDS = frozenset("effectif eleves residents enfants personnes occupants patients".split())
-COUNT_WORDS = frozenset("nb nbr nbre nombre de ou et".split())
-SHIFT_WORDS = frozenset({"jour", "nuit", "max", "maximum", "total"})
+COUNT_WORDS = frozenset("nb nbr nbre nombre de du des d ou et".split())
+SHIFTS = Matcher({"people": "effectif"}, [frozenset({"jour", "nuit", "max", "maximum", "total"})], repeated={"people"})
 TYPE_HEADERS = "type|variete|categorie|nature|kind|famille|variety"
 PHONE_HEADERS = f"{vocabulary.PHONE}|numero"  # generic headers, which do not say whose number it is
 PHONE_WORDS = frozenset(vocabulary.PHONE_WORDS.split("|"))
@@ -23,7 +23,7 @@ FULL_PHONE_NUMBER = re.compile(r"(\+3[23]\s?|0)?[1-9]([\s./-]?\d){8}|0[1-9]([\s.
 NO_PHONE = re.compile(r"(sur )?liste rouge|neant|aucun|non|nc|non communique|inconnu|pas de \w+|")
 DATED_QUANTITY = re.compile(r"(?:quantite|qte|nombre|nb|stock|quantity) (?:en )?(20\d\d)")
 ADDRESS_FIELDS = ("address", "place")
-TOWN_HEADERS = frozenset(f"{vocabulary.POSTAL_CODE}|{vocabulary.COMMUNE}".split("|"))
+TOWN_HEADERS = Matcher({"town": f"{vocabulary.POSTAL_CODE}|{vocabulary.COMMUNE}"})
 POINT_TARGETS = ("lat", "lon", "point")
 # The field that each target of a listing fills, if the content type has it.
 LISTING_FIELDS = {
@@ -56,7 +56,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         **CONTACT_HEADERS,
     },
     "directory": {
-        "function": "fonction|function|role|poste|qualite|mission|libelle de la fonction",
+        "function": f"fonction|function|role|poste|qualite|mission|{vocabulary.COUNCILLOR_FUNCTION}",
         "organisation": "organisation|organisme|service|structure|entite|organization",
         "discipline": "discipline",
         "rank": "ordre|rang|ordre d'alerte|ordre d'appel|priorite|rank|numero d'ordre|n°",
@@ -73,8 +73,8 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "on_call": "periodes d'astreinte|dates d'astreinte|periodes de garde|on call|on_call"
         "|periode d'astreinte|jours d'astreinte|astreinte|astreintes|garde|permanence",
         **CONTACT_HEADERS,
-        "contact_name": f"{CONTACT_HEADERS['contact_name']}|{vocabulary.NAME}|{COUNCILLOR_HEADER}",
-        "contact_first_name": f"{vocabulary.FIRST_NAME}|prenom de l'elu",
+        "contact_name": f"{CONTACT_HEADERS['contact_name']}|{vocabulary.NAME}|{vocabulary.COUNCILLOR_NAME}",
+        "contact_first_name": f"{vocabulary.FIRST_NAME}|{vocabulary.COUNCILLOR_FIRST_NAME}",
     },
     "means": {
         "name": f"materiel|moyen|equipement|{vocabulary.NAME}|designation|libelle|vehicule|vehicules|engin"
@@ -105,24 +105,27 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         **CONTACT_HEADERS,
     },
 }
+MATCHERS = {
+    content: Matcher(
+        headers,
+        repeated={"contact_phone", "remark"},
+        public=() if content == "directory" else headers.keys() - CONTACT_HEADERS.keys(),
+    )
+    for content, headers in HEADERS.items()
+}
+# These columns are not fields, but help to find the header row.
+PLACE_HEADERS = {"lat": vocabulary.LATITUDE, "lon": vocabulary.LONGITUDE, "commune": vocabulary.COMMUNE}
+KNOWN_HEADERS = {content: Matcher({**headers, **PLACE_HEADERS}) for content, headers in HEADERS.items()}
 
 
 def guess_column_mapping(columns: Sequence[str], content: str, rows: column_content.Rows = ()) -> dict[str, str]:
     """Map each column, in file order, to a field or "". A few fields, such as phones, take several columns."""
     folded = {column: _list_words(column) for column in columns}
-    fields_by_column: dict[str, str] = {}
-    for field, headers in HEADERS[content].items():
-        wanted = map(_list_words, headers.split("|"))
-        matches = [
-            each for words in wanted for each in columns if folded[each] == words and each not in fields_by_column
-        ]
-        if not field.startswith(("contact_", "deputy_", "second_deputy_")):
-            matches = [each for each in matches if not is_private_header(each) or content == "directory"]
-        fields_by_column |= dict.fromkeys(matches if field in ("contact_phone", "remark") else matches[:1], field)
+    fields_by_column = MATCHERS[content].match(columns)
     fields = set(fields_by_column.values())
     if "contact_name" in fields and "contact_phone" not in fields:
         # A phone number in a row that names a person is private, unless its header says otherwise.
-        fields_by_column |= {column: "contact_phone" for column in fields_by_column if is_plain_phone_header(column)}
+        fields_by_column |= dict.fromkeys(find_headers(PHONE_HEADERS, fields_by_column), "contact_phone")
     for column in (each for each in columns if each not in fields_by_column):
         if folded[column] & PHONE_WORDS and not folded[column] & OTHER_PHONE_WORDS:
             fields_by_column[column] = "contact_phone"
@@ -130,21 +133,21 @@ def guess_column_mapping(columns: Sequence[str], content: str, rows: column_cont
             fields_by_column[column] = "on_call"
     if content == "directory" and "contact_name" in fields and "deputy_name" not in fields:
         # Without another column of names, “Adjoint” names the row's own person, a deputy mayor.
-        fields_by_column |= {each: "deputy_name" for each in columns if folded[each] in ({"adjoint"}, {"adjointe"})}
+        fields_by_column |= dict.fromkeys(find_headers("adjoint|adjointe", columns), "deputy_name")
     if content == "refuges" and "name" not in fields:
-        fields_by_column |= {each: "name" for each in columns if folded[each] == {"lieu"}}
+        fields_by_column |= dict.fromkeys(find_headers("lieu", columns), "name")
     if content != "directory":
         fields_by_column = _complete_as_listings(fields_by_column, columns, content, rows)
     fields_by_column |= _find_address_parts(columns, fields_by_column)
     if "people" in HEADERS[content]:
-        fields_by_column |= {each: "people" for each in columns if folded[each] - SHIFT_WORDS == {"effectif"}}
+        fields_by_column |= SHIFTS.match(columns)
     if "people" in HEADERS[content].keys() - fields_by_column.values():
         counts = [each for each in columns if (words := folded[each] - COUNT_WORDS) and words <= PEOPLE_WORDS]
         fields_by_column |= dict.fromkeys(counts[:1], "people")
     if "quantity" in HEADERS[content].keys() - fields:
         fields_by_column |= dict.fromkeys(_find_latest_quantity(columns), "quantity")
     if "quantity" in fields_by_column.values():
-        fields_by_column |= {each: "quantity" for each in columns if folded[each] == {"unite"}}
+        fields_by_column |= dict.fromkeys(find_headers("unite", columns), "quantity")
     return {column: fields_by_column.get(column, "") for column in columns}
 
 
@@ -219,33 +222,19 @@ def _holds_phones(column: str, cells: Sequence[str]) -> bool:
 
 
 def _list_words(header: str) -> frozenset[str]:
-    """Return the set of a header's words, so that “Suppléant Nom” matches “nom du suppléant”."""
-    return frozenset(normalize_header(header).split()) - {"du", "des", "d"}
+    return frozenset(normalize_header(header).split())
 
 
 def _find_address_parts(columns: Sequence[str], fields: Mapping[str, str]) -> dict[str, str]:
     """Map house number, postal code and town columns to the address field, if they adjoin the address column."""
-    names = [normalize_header(column) for column in columns]
+    numbers = find_headers(vocabulary.HOUSE_NUMBER, columns)
     parts: dict[str, str] = {}
     for index, column in enumerate(columns):
         if fields.get(column) in ADDRESS_FIELDS:
-            is_numbered = index > 1 and names[index - 1] in vocabulary.HOUSE_NUMBER.split("|")
-            after = takewhile(lambda each: normalize_header(each) in TOWN_HEADERS, columns[index + 1 :])
+            is_numbered = index > 1 and columns[index - 1] in numbers
+            after = takewhile(TOWN_HEADERS.classify, columns[index + 1 :])
             parts |= dict.fromkeys([*columns[index - is_numbered : index], *after], fields[column])
     return parts
-
-
-def is_councillor_header(column: str) -> bool:
-    return _list_words(column) == _list_words(COUNCILLOR_HEADER)
-
-
-def is_plain_phone_header(column: str) -> bool:
-    return normalize_header(column) in PHONE_HEADERS.split("|")
-
-
-def list_headers(content: str) -> list[str]:
-    names = [*HEADERS[content].values(), vocabulary.LATITUDE, vocabulary.LONGITUDE, vocabulary.COMMUNE]
-    return [normalize_header(header) for headers in names for header in headers.split("|")]
 
 
 def find_choice(text: str, choices: Mapping[str, Sequence[str]]) -> str:

@@ -117,7 +117,7 @@ def parse_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str]
 
 
 def read_sheet(file: BinaryIO, content: str, worksheet: str = "") -> sheets.Sheet:
-    return sheets.read_sheet(file, known=engine.list_headers(content), max_rows=MAX_ROWS, sheet=worksheet)
+    return sheets.read_sheet(file, known=engine.KNOWN_HEADERS[content], max_rows=MAX_ROWS, sheet=worksheet)
 
 
 def guess_mapping(sheet: sheets.Sheet, content: str) -> dict[str, str]:

@@ -1,7 +1,7 @@
 """Import the risks of a town's communes from GASPAR, the French national register. Known risks are skipped."""
 
 import json
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, BinaryIO
@@ -13,6 +13,7 @@ from boucle.before.town.models import Risk
 from boucle.before.town.records.actions import editing, locking
 from boucle.before.town.records.sets import EntrySet
 from boucle.commons.imports import sheets
+from boucle.commons.imports.columns import Matcher
 from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
@@ -26,11 +27,11 @@ MAX_TABLE_BYTES = 256 << 20  # enough for the national file; only a small part o
 GASPAR_CODES: dict[str, Any] = json.loads(
     (Path(__file__).parents[1] / "data" / "gaspar.json").read_text(encoding="utf-8")
 )
-GASPAR_HEADERS: dict[str, tuple[str, ...]] = {
-    "commune": ("cod commune", "code commune", "code insee", "insee", "codeinsee"),
-    "name": ("lib commune", "libelle commune", "commune", "nom commune"),
-    "code": ("num risque", "numero risque", "code risque"),
-    "label": ("lib risque long", "lib risque", "libelle risque long", "libelle risque", "risque"),
+GASPAR_HEADERS = {
+    "commune": "cod commune|code commune|code insee|insee|codeinsee",
+    "name": "lib commune|libelle commune|commune|nom commune",
+    "code": "num risque|numero risque|code risque",
+    "label": "lib risque long|lib risque|libelle risque long|libelle risque|risque",
 }
 GASPAR_SOURCE = "Géorisques, GASPAR"  # credited next to each risk
 INSEE_CODE_LENGTH = 5
@@ -54,9 +55,9 @@ class RiskRow:
 
 def parse_gaspar_file(file: BinaryIO) -> list[RiskRow]:
     try:
-        known = [name for names in GASPAR_HEADERS.values() for name in names]
-        table = files.read_table(file, known=known, max_bytes=MAX_TABLE_BYTES)
-        columns = _map_gaspar_columns(table.columns)
+        matcher = Matcher(GASPAR_HEADERS)
+        table = files.read_table(file, known=matcher, max_bytes=MAX_TABLE_BYTES)
+        columns = {name: column for column, name in matcher.match(table.columns).items()}
         if {"commune", "code"} <= set(columns):
             return [_parse_gaspar_row(row, columns) for row in table.rows]
     except files.UnreadableFileError as error:
@@ -64,12 +65,6 @@ def parse_gaspar_file(file: BinaryIO) -> list[RiskRow]:
     raise NotAllowedError(
         _("This is not a GASPAR file: it needs the columns cod_commune and num_risque. Download it from Géorisques.")
     )
-
-
-def _map_gaspar_columns(header: Sequence[str]) -> dict[str, str]:
-    folded = {normalize_header(column): column for column in reversed(header)}
-    candidates = {name: [folded[each] for each in known if each in folded] for name, known in GASPAR_HEADERS.items()}
-    return {name: matches[0] for name, matches in candidates.items() if matches}
 
 
 def _parse_gaspar_row(row: files.Row, columns: dict[str, str]) -> RiskRow:

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from boucle.before.town.enums import Content, MeansType
 from boucle.before.town.importing import engine, keywords
 from boucle.before.town.records import on_call
+from boucle.commons.imports.columns import COUNCILLOR_NAME, find_headers
 from boucle.commons.opendata.engine import privacy
 from boucle.commons.opendata.engine.cells import normalize_degrees, normalize_point
 from boucle.foundation import files
@@ -103,9 +104,9 @@ class RowParser:
         for column in sorted(filter(columns.get, columns), key=engine.is_longitude):
             self.columns_by_field.setdefault(columns[column], []).append(column)
         self.is_directory = content == Content.DIRECTORY
-        self.is_council = self.is_directory and any(map(engine.is_councillor_header, columns))
+        self.is_council = self.is_directory and bool(find_headers(COUNCILLOR_NAME, columns))
         self.has_mixed_phones = self.is_directory and any(
-            name == "contact_phone" and engine.is_plain_phone_header(column) for column, name in columns.items()
+            columns[each] == "contact_phone" for each in find_headers(engine.PHONE_HEADERS, columns)
         )
         self.default_type = default_type or (
             MeansType.OTHER.value if content == Content.MEANS else self.guess_default_type(rows)

@@ -49,7 +49,7 @@ class ColumnGuesser:
         if commune := chosen.get("commune") or chosen.get(synonyms.POSTAL_CODE):
             rivals = dict.fromkeys(_filter_commune_headers(free), commune)
         for column in free if "address" in chosen else ():
-            is_named = synonyms.HEADER_PATTERNS["address"].search(files.normalize_header(column))
+            is_named = checks.ADDRESS_HEADERS.classify(column)
             if is_named and checks.is_mostly(checks.is_street, [row[column] for row in self.sample if row.get(column)]):
                 rivals[column] = chosen["address"]
         return rivals
@@ -108,4 +108,4 @@ class ColumnGuesser:
 
 
 def _filter_commune_headers(columns: Iterable[str]) -> list[str]:
-    return [each for each in columns if any(word.search(files.normalize_header(each)) for word in checks.PLACE_HEADERS)]
+    return list(filter(checks.COMMUNE_HEADERS.classify, columns))

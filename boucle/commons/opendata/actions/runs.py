@@ -94,7 +94,7 @@ def create_run(
 def _parse_table(file: BinaryIO, name: str, sheet: str) -> files.Table:
     try:
         return files.read_table(
-            file, name=name, sheet=sheet, known=mapping.KnownHeaders(), max_rows=MAX_ROWS + 1, max_bytes=None
+            file, name=name, sheet=sheet, known=mapping.KNOWN_HEADERS, max_rows=MAX_ROWS + 1, max_bytes=None
         )
     except files.UnreadableFileError as error:
         raise rules.ImportRefusedError(_(error.message) % error.values) from error

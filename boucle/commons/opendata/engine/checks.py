@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 
+from boucle.commons.imports.columns import Matcher
 from boucle.commons.opendata.engine import cells as opendata_cells
 from boucle.commons.opendata.engine import synonyms
 from boucle.foundation import files
@@ -18,7 +19,11 @@ HOUSE_NUMBER = re.compile(r"\d{1,4}(?: ?[a-z]{1,3}|[-/]\d{1,4})?", re.IGNORECASE
 STREET_GRADE = re.compile(rf"((numero|plaque|centre|milieu) (de |dans )?(la )?)?{synonyms.STREET.pattern}")
 CAPACITY_HEADER = re.compile(r"\b(capacite|capacity|places|lits)\b")
 OFFICIAL_CODE_HEADER = re.compile(r"\b(insee|ins|nis|code commune)\b")
-PLACE_HEADERS = (synonyms.HEADER_PATTERNS["commune"], synonyms.HEADER_PATTERNS["postal_code"], OFFICIAL_CODE_HEADER)
+COMMUNE_HEADERS = Matcher(
+    patterns={name: synonyms.UNLISTED.patterns[name] for name in ("commune", "postal_code")}
+    | {"code": OFFICIAL_CODE_HEADER.pattern}
+)
+ADDRESS_HEADERS = Matcher(patterns={"address": synonyms.UNLISTED.patterns["address"]})
 
 
 def is_mostly(test: Callable[[str], object], cells: Sequence[str]) -> bool:

@@ -45,7 +45,7 @@ def complete_mapping(
     private = {column for column in columns if synonyms.PERSON_WORDS & set(headers[column].split())}
     unknown = []
     for column in [each for each in columns if each not in guessed and each not in private and cells[each]]:
-        target = next((each for each, words in synonyms.HEADER_PATTERNS.items() if words.search(headers[column])), None)
+        target = synonyms.UNLISTED.classify(column)
         if target is None:
             unknown.append(column)
         elif target in targets and (target == synonyms.DETAILS or target not in guessed.values()):

@@ -7,6 +7,7 @@ import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
+from boucle.commons.imports.columns import Matcher
 from boucle.commons.opendata.engine import synonyms
 from boucle.foundation import files
 from boucle.foundation.core import text
@@ -19,26 +20,10 @@ class ThemeNames:
     names: tuple[str, ...]
 
 
-def _strip_filler_words(name: str) -> str:
-    significant = [word for word in name.split() if word not in synonyms.LINKING_WORDS] or [name]
-    return " ".join([word for word in significant if word not in synonyms.GENERIC_NOUNS] or significant)
-
-
-HEADERS = {target: headers.split("|") for target, headers in synonyms.HEADERS.items()}
-FULL_HEADERS = frozenset(header for headers in HEADERS.values() for header in headers) | synonyms.REMARK_HEADERS
-SHORT_HEADERS = frozenset(map(_strip_filler_words, FULL_HEADERS))
-SUBHEADERS = frozenset({"prenom", "jours", "heures", "matin", "apres midi"})
-TITLE_HEADERS = frozenset(HEADERS["title"]) - {"materiel", "equipement"}
+FILLERS = (synonyms.LINKING_WORDS, synonyms.GENERIC_NOUNS)
+KNOWN_HEADERS = Matcher(synonyms.HEADERS | {"": synonyms.UNMAPPED_HEADERS}, FILLERS)
+TITLE_HEADERS = frozenset(synonyms.HEADERS["title"].split("|")) - {"materiel", "equipement"}
 SECOND_NAME = re.compile(r"nom \(\d+\)", re.IGNORECASE)  # the file reader renames a second "Nom" column to "Nom (2)"
-
-
-class KnownHeaders:
-    """A container of the normalized headers that the import recognises. `read_table` uses it to find the header row."""
-
-    def __contains__(self, name: object) -> bool:
-        return isinstance(name, str) and (
-            name in FULL_HEADERS or _strip_filler_words(name) in SHORT_HEADERS or name in SUBHEADERS
-        )
 
 
 def guess_columns(columns: Sequence[str], targets: Collection[str]) -> dict[str, str]:
@@ -49,20 +34,9 @@ def guess_columns(columns: Sequence[str], targets: Collection[str]) -> dict[str,
             if synonyms.EXPORT_MAPPING.get(column) in targets
         }
     folded = {column: files.normalize_header(column) for column in columns}
-    guessed = _guess_contact_columns(folded) | _guess_place_title(folded)
-    for target, headers in HEADERS.items():
-        if target not in targets or (target not in synonyms.MULTI_COLUMN_TARGETS and target in guessed.values()):
-            continue
-        full_matches = [column for header in headers for column in columns if folded[column] == header]
-        short_matches = [
-            column
-            for header in dict.fromkeys(map(_strip_filler_words, headers))
-            for column in columns
-            if _strip_filler_words(folded[column]) == header
-        ]
-        free = [column for column in dict.fromkeys(full_matches + short_matches) if column not in guessed]
-        for column in free if target in synonyms.MULTI_COLUMN_TARGETS and target != "theme" else free[:1]:
-            guessed[column] = target
+    headers = {target: names for target, names in synonyms.HEADERS.items() if target in targets}
+    matcher = Matcher(headers, FILLERS, repeated=synonyms.MULTI_COLUMN_TARGETS - {"theme"})
+    guessed = matcher.match(columns, _guess_contact_columns(folded) | _guess_place_title(folded))
     return {column: guessed[column] for column in columns if guessed.get(column) in targets}
 
 

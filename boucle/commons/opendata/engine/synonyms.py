@@ -63,15 +63,14 @@ HEADERS: dict[str, str] = {
 OFFICER_HEADER = re.compile(r"\b(pdt|presidente?|secretaire|tresoriere?|correspondante?|proprietaire)\b")
 REMARK_HEADER = re.compile(r"observation|\bobs\b|remarque|comment|\bnotes?\b|precision|\binfo|divers|suivi|^\d+$")
 GEOCODING_HEADER = re.compile(r"geocod|(precision|qualite) (de |du )?(la )?((geo)?loc|position|xy)")
-# Published only if the user maps them: such a column may say "vit seule, code 1234".
-REMARK_HEADERS = frozenset({"commentaire", "commentaires", "notes"})
+# These only help to find the header row. Remarks may say "vit seule, code 1234", so the user must map them.
+UNMAPPED_HEADERS = "commentaire|commentaires|notes|prenom|jours|heures|matin|apres midi"
 MULTI_COLUMN_TARGETS = frozenset({"text", "keywords", "address", "theme", "details", "contact_name"})
 
 # Patterns for the headers that HEADERS does not list. The first match gives the target, unless another column already
 # has that target. The target "" means that the column is ignored.
-HEADER_PATTERNS = {
-    target: re.compile(pattern)
-    for target, pattern in {
+UNLISTED = columns.Matcher(
+    patterns={
         "": r"horodat|timestamp|\bmaj\b|mise a jour|modifi|creation|saisi|interne|confidenti|observation|remarque|fax"
         rf"|{GEOCODING_HEADER.pattern}"
         r"|commentaire|comments?$|^notes?\b"
@@ -96,8 +95,8 @@ HEADER_PATTERNS = {
         "theme": r"\b(themes?|thematiques?|categories?|rubriques?|type d|type de|nature|domaine)\b",
         "text": r"\b(descripti\w+|presentation|proposez|proposes?|offres?|precisions?|infos?|informations?)\b",
         "title": r"^(nom|name|naam|intitule|titre|enseigne)\b|^(commerce|magasin|boutique|salle|entreprise|lieu d)\b",
-    }.items()
-}
+    }
+)
 HOUSE_NUMBER_HEADER = re.compile(rf"({columns.HOUSE_NUMBER})(?P<street> (de |dans )?(la )?(rue|voie|maison|police))?")
 STREET_HEADER = re.compile(rf"(nom |libelle |type )?(de )?(la )?({columns.ADDRESS_WORDS})")
 STREET = re.compile(r"\b(rue|avenue|av|boulevard|bd|place|chemin|route|impasse|allee|quai|chaussee|square|cours)\b")

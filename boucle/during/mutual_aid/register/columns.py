@@ -38,6 +38,7 @@ COLUMN_ROLES = {
     "remarks": r"^(remarque|note|observation|commentaire|a savoir|remark|comment)s?$",
     "unlabelled": r"^(\d*|contact|coordonnees)$",
 }
+MATCHER = vocabulary.Matcher(patterns=COLUMN_ROLES, reads_brackets=True)
 NAME_ROLES = frozenset({"full_name", "first_name", "last_name"})
 DETAIL_ROLES = frozenset({"phone", "number", "flat", "street", "town"})
 CONSENT = re.compile(r"\b(accord|consent|souhait|voulez|desirez|accept|autoris|recevoir|opt in|rgpd)")
@@ -62,20 +63,16 @@ class KnownHeaders:
     """A container of the headers that help `files.read_table` to find the header row."""
 
     def __contains__(self, header: object) -> bool:
-        return classify_header(str(header)) in ("phone", "full_name", "first_name", "last_name") or header in (
-            "adresse",
-            "rue",
-            "observations",
-        )
+        return classify_header(str(header)) in ("phone", *NAME_ROLES) or header in ("adresse", "rue", "observations")
 
 
 def classify_header(header: str) -> str:
-    folded = " ".join(text.tokenize(header))
-    for role, pattern in COLUMN_ROLES.items():
-        if found := re.search(pattern, folded):
-            # A consent question such as “Souhaitez-vous les alertes de la commune ?” is not a town column.
-            return "other" if role != "phone" and CONSENT.search(folded[: found.start()]) else role
-    return "other"
+    role = MATCHER.classify(header) or "other"
+    if role in ("other", "phone"):
+        return role
+    # A consent question such as “Souhaitez-vous les alertes de la commune ?” is not a town column.
+    before = re.split(COLUMN_ROLES[role], " ".join(text.tokenize(header)))[0]
+    return "other" if CONSENT.search(before) else role
 
 
 def classify_columns(columns: Sequence[str]) -> dict[str, str]:
@@ -171,5 +168,5 @@ def guess_phone_columns(
 
 def _is_unknown_header(column: str) -> bool:
     folded = " ".join(text.tokenize(column))
-    patterns = (*COLUMN_ROLES.values(), THIRD_PARTY.pattern, CONSENT.pattern, NOT_A_NAME.pattern)
-    return folded in ("famille", "familles", "contact") or not any(re.search(each, folded) for each in patterns)
+    is_known = MATCHER.classify(column) or any(each.search(folded) for each in (THIRD_PARTY, CONSENT, NOT_A_NAME))
+    return folded in ("famille", "familles", "contact") or not is_known

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.commons.imports import sheets
+from boucle.commons.imports.columns import Matcher
 from boucle.foundation import files
 from boucle.foundation.core import text
 from boucle.foundation.files import queries as files_queries
@@ -20,12 +21,10 @@ from boucle.together.consultations.models import Item
 
 MAX_BALLOTS = 5000
 UNKNOWN = "unknown"  # the column may hold a misspelt project's votes, so the user must choose
-BALLOT_WORDS = {"code": ("code",), "number": ("bulletin", "ballot", *NUMBER_WORDS)}
-TOTALS_WORDS = {
-    "votes": ("voix", "votes", "total", "points", "suffrages"),
-    "number": NUMBER_WORDS,
-    "title": TITLE_WORDS,
-}
+BALLOTS = Matcher.from_keywords({"code": "code", "number": f"bulletin|ballot|{NUMBER_WORDS}"})
+TOTALS = Matcher.from_keywords(
+    {"votes": "voix|votes|total|points|suffrages", "number": NUMBER_WORDS, "title": TITLE_WORDS}
+)
 NOT_COUNTED = re.compile(
     r"((bulletin|vote)s? )?(nuls?|blancs?|annulee?s?|invalides?|non valables?|doublon|spoil[te]d?|blank|void)\b"
     r"|(sous[ -]?)?tota(l|ux)\b"
@@ -64,11 +63,12 @@ class PaperBallot:
 
 
 def read_sheet(file: BinaryIO, items: Sequence[Item], worksheet: str = "") -> sheets.Sheet:
-    known = [word for words in (*BALLOT_WORDS.values(), *TOTALS_WORDS.values()) for word in words]
+    known = [*BALLOTS.headers.values(), *TOTALS.headers.values()]
     known += [files.normalize_header(label) for item in items for label in (item.text, f"projet {item.number}")]
     known += CHOICE_HEADERS  # or a ballot that lists titles would be taken for the header
+    matcher = Matcher({"": "|".join(known)})
     # A ballot with a single “X” looks like a heading.
-    return sheets.read_sheet(file, known=known, max_rows=MAX_BALLOTS, sheet=worksheet, has_headings=False)
+    return sheets.read_sheet(file, known=matcher, max_rows=MAX_BALLOTS, sheet=worksheet, has_headings=False)
 
 
 def guess_mapping(columns: Sequence[str], items: Sequence[Item]) -> dict[str, str]:
@@ -80,14 +80,12 @@ def guess_mapping(columns: Sequence[str], items: Sequence[Item]) -> dict[str, st
     fields = {each: str(item.number) for each in named if each not in doubtful and (item := find_item(items, each))}
     # With one column per polling station, the votes to count are in the “Total” column.
     total_first = sorted(columns, key=lambda column: "total" not in files.normalize_header(column).split())
-    totals = spreadsheets.match_columns(total_first, TOTALS_WORDS)
+    totals = TOTALS.find_first(total_first)
     if "votes" in totals and not fields and not doubtful:
         # Prefer the title: the number may be a row number rather than the project's number.
         fields = {totals["votes"]: "votes", totals.get("title") or totals.get("number", ""): "title"}
         return {column: fields.get(column, "") for column in columns}
-    others = spreadsheets.match_columns(
-        [column for column in columns if column not in (*fields, *doubtful)], BALLOT_WORDS
-    )
+    others = BALLOTS.find_first([column for column in columns if column not in (*fields, *doubtful)])
     fields |= {column: name for name, column in others.items()}
     left_out = {column: "" for column in columns if LEFT_OUT_COLUMN.fullmatch(files.normalize_header(column))}
     return dict.fromkeys(columns, UNKNOWN) | left_out | fields

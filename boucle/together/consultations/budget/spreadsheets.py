@@ -10,6 +10,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
 from boucle.commons.imports import sheets
+from boucle.commons.imports.columns import Matcher
 from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.foundation import files
 from boucle.foundation.core import text
@@ -19,20 +20,22 @@ MAX_PROJECTS = 500
 MAX_ERRORS = 20
 MAX_BYTES = 5_000_000
 MAX_AMOUNT = 10**12
-TITLE_WORDS = ("titre", "intitule", "nom", "libelle", "projet", "title", "name", "project")
-NUMBER_WORDS = ("n", "no", "num", "numero", "number", "id", "ref", "reference")
+TITLE_WORDS = "titre|intitule|nom|libelle|projet|title|name|project"
+NUMBER_WORDS = "n|no|num|numero|number|id|ref|reference"
 # A column is matched to the first field whose list contains a word of the column header.
 PROJECT_WORDS = {
-    "cost": ("cout", "montant", "budget", "prix", "cost", "amount"),
-    "detail": ("description", "descriptif", "detail", "details", "resume", "presentation", "summary"),
-    "image": ("image", "photo", "illustration", "visuel", "picture"),
-    "lat": ("lat", "latitude"),
-    "lon": ("lon", "lng", "longitude"),
-    "address": ("adresse", "lieu", "localisation", "address", "location"),
+    "cost": "cout|montant|budget|prix|cost|amount",
+    "detail": "description|descriptif|detail|details|resume|presentation|summary",
+    "image": "image|photo|illustration|visuel|picture",
+    "lat": "lat|latitude",
+    "lon": "lon|lng|longitude",
+    "address": "adresse|lieu|localisation|address|location",
     "number": NUMBER_WORDS,
-    "private": ("porteur", "porteuse", "auteur", "deposant", "contact", "author"),
+    "private": "porteur|porteuse|auteur|deposant|contact|author",
     "title": TITLE_WORDS,
 }
+PROJECTS = Matcher.from_keywords(PROJECT_WORDS)
+NUMBERS = Matcher.from_keywords({"number": NUMBER_WORDS})
 FINAL_COST = re.compile(r"\b(retenu|valide|final|definitif)")
 REQUESTED_COST = re.compile(r"\b(demande|souhaite|sollicite|requested)")
 TAX = re.compile(r"\s*\(?(?<![a-z])(?:(h\.?t\.?|htva|hors (?:taxes?|tva))|t\.?t\.?c\.?|tvac)\)?$", re.IGNORECASE)
@@ -79,24 +82,14 @@ def raise_errors(errors: Sequence[str]) -> None:
         raise ValidationError([*errors[:MAX_ERRORS], *["…"] * (len(errors) > MAX_ERRORS)])
 
 
-def match_columns(columns: Sequence[str], words: Mapping[str, Sequence[str]]) -> dict[str, str]:
-    matched: dict[str, str] = {}
-    for column in columns:
-        tokens = set(files.normalize_header(column).split())
-        if name := next((name for name, aliases in words.items() if tokens & set(aliases)), ""):
-            matched.setdefault(name, column)
-    return matched
-
-
 def read_projects(file: BinaryIO, worksheet: str = "") -> sheets.Sheet:
-    known = [word for words in PROJECT_WORDS.values() for word in words]
-    return sheets.read_sheet(file, known=known, max_rows=MAX_PROJECTS, sheet=worksheet)
+    return sheets.read_sheet(file, known=PROJECTS, max_rows=MAX_PROJECTS, sheet=worksheet)
 
 
 def guess_project_mapping(columns: Sequence[str]) -> dict[str, str]:
     """Map each column to a field, or to "" if it is left out."""
-    final_first = sorted(columns, key=_rank_cost_column)
-    matched = match_columns(columns, PROJECT_WORDS) | match_columns(final_first, {"cost": PROJECT_WORDS["cost"]})
+    costs = [each for each in columns if PROJECTS.classify(each) == "cost"]
+    matched = PROJECTS.find_first([*sorted(costs, key=_rank_cost_column), *columns])
     fields = {column: name for name, column in matched.items() if name not in ("number", "private")}
     return {column: fields.get(column, "") for column in columns}
 
@@ -113,7 +106,7 @@ def parse_projects(rows: Sequence[files.Row], mapping: Mapping[str, str], *, nee
         raise ValidationError(_("No column gives the projects’ titles: name it “Title”."))
     if len(used) < len(list(filter(None, mapping.values()))):
         raise ValidationError(_("Choose one column for each field."))
-    used |= match_columns([column for column, name in mapping.items() if not name], {"number": NUMBER_WORDS})
+    used |= NUMBERS.find_first([column for column, name in mapping.items() if not name])
     projects = []
     errors = []
     for row in rows:

@@ -94,7 +94,7 @@ def parse_draw_files(pool_file: BinaryIO, quotas_file: BinaryIO, *, size: int | 
 
 
 def extract_contact(cells: dict[str, str]) -> list[str]:
-    fields = {name: cells[column] for name, column in imports.match_columns(list(cells)).items()}
+    fields = {name: cells[column] for name, column in imports.find_fields(list(cells)).items()}
     name = " ".join(fields[part] for part in ("first_name", "name") if fields.get(part))
     return [name or cells["id"], fields.get("email", ""), fields.get("group", "")]
 

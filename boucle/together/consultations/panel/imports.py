@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.imports import actions as imports_actions
 from boucle.commons.imports import sheets
-from boucle.commons.imports.columns import EMAIL_HEADERS, FIRST_NAME, FULL_NAME, LAST_NAME
+from boucle.commons.imports.columns import EMAIL_HEADERS, FIRST_NAME, FULL_NAME, LAST_NAME, Matcher, find_headers
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
@@ -40,18 +40,22 @@ OPT_IN_COLUMN = re.compile(
 )
 AGREEMENT_COLUMN = re.compile(r"^(accord|accept\w*|consent\w*)( (de |pour |a )?particip\w+| rgpd)?$")
 OPT_OUT_COLUMN = re.compile(r"\b(ne (pas|plus) (inviter|contacter|solliciter)|refus|desist|desinscri|opposition)")
-PERSON_WORDS = re.compile(
-    r"\b(votre|(d[eu] |de la )?(representante?|participante?|membre|referente?|titulaire|(?<= )contact)( e\b)?)\b"
-)
+PERSON_WORDS = "representant|representante|participant|participante|membre|referent|referente|titulaire"
 VACANT = re.compile(r"(a|non|pas encore) (designer?|definir?|pourvoir|nommer?|confirmer)e?|(poste )?vacant|\?+")
 NAMED_EMAIL = re.compile(r"[^<>@]*<([^<>]+)>")  # as copied from a mail program
-COLUMN_ALIASES = {
-    "first_name": FIRST_NAME.split("|"),
-    "name": f"{LAST_NAME}|{FULL_NAME}|personne".split("|"),
-    "email": EMAIL_HEADERS,
-    "group": ("group", "groupe", "famille", "famille d acteurs", "college"),
-}
-FALLBACK_GROUP_HEADERS = ("categorie", "category", "organisme", "organisation", "structure")  # best first
+MATCHER = Matcher(
+    {
+        "first_name": FIRST_NAME,
+        "name": f"{LAST_NAME}|{FULL_NAME}|personne",
+        "email": "|".join(EMAIL_HEADERS),
+        "group": "group|groupe|famille|famille d acteurs|college",
+    },
+    fillers=[frozenset(f"{PERSON_WORDS}|contact|votre|de|la|e".split("|"))],  # “Mail du représentant”
+    patterns={"name": rf"^(votre contact|(votre )?(({PERSON_WORDS})( e| contact)? ?)+)$"},
+    is_ranked=False,
+    reads_brackets=True,
+)
+FALLBACK_GROUP_HEADERS = "categorie|category|organisme|organisation|structure"
 
 
 @dataclass(frozen=True)
@@ -67,8 +71,7 @@ class ListedPerson:
 
 def read_sheet(file: BinaryIO, worksheet: str = "") -> sheets.Sheet:
     try:
-        known = [alias for aliases in COLUMN_ALIASES.values() for alias in aliases]
-        sheet = sheets.read_sheet(file, known=known, max_rows=MAX_ROWS, sheet=worksheet, lists_people=True)
+        sheet = sheets.read_sheet(file, known=MATCHER, max_rows=MAX_ROWS, sheet=worksheet, lists_people=True)
     except NotAllowedError as error:
         if isinstance(error.__cause__, files.UnreadableFileError) and error.__cause__.code == "columns":
             raise NotAllowedError(_("The first row must name at least two columns, such as name and email.")) from error
@@ -86,8 +89,8 @@ def guess_mapping(columns: Sequence[str], rows: Sequence[files.Row]) -> dict[str
     """Map each column to a field such as "email", or to "" if it is left out."""
     answers = _list_yes_no_columns(columns, rows)
     others = [each for each in columns if each not in answers]
-    fields = dict.fromkeys(_list_matching(others, "email"), "spare_email")
-    fields |= {column: name for name, column in match_columns(others).items()}
+    fields = dict.fromkeys(MATCHER.find(others)["email"], "spare_email")
+    fields |= {column: name for name, column in find_fields(others).items()}
     return {column: fields.get(column, "") for column in columns}
 
 
@@ -154,24 +157,11 @@ def _list_column_notes(others: list[str], yes_no_columns: list[str]) -> Iterator
         yield _("Columns not imported: %(names)s.") % {"names": ", ".join(unused)}
 
 
-def match_columns(columns: list[str]) -> dict[str, str]:
-    matches = {name: matching[0] for name in COLUMN_ALIASES if (matching := _list_matching(columns, name))}
-    fallbacks = (each for name in FALLBACK_GROUP_HEADERS for each in columns if files.normalize_header(each) == name)
-    if group := next(fallbacks, ""):
-        matches.setdefault("group", group)
-    return matches
-
-
-def _list_matching(columns: list[str], name: str) -> list[str]:
-    aliases = COLUMN_ALIASES[name]
-    exact = [column for column in columns if " ".join(text.tokenize(column)).removeprefix("contact ") in aliases]
-    return list(dict.fromkeys(exact + [column for column in columns if _strip_person_words(column) in aliases]))
-
-
-def _strip_person_words(column: str) -> str:
-    """Reduce “Mail du représentant” to “mail”, and “Représentant” to “nom”."""
-    header = " ".join(text.tokenize(column))
-    return " ".join(PERSON_WORDS.sub("", header).split()) or ("nom" if header else "")
+def find_fields(columns: list[str]) -> dict[str, str]:
+    """Return the column of each field that the file has."""
+    found = MATCHER.find(columns)
+    found["group"] += find_headers(FALLBACK_GROUP_HEADERS, columns)
+    return {name: headers[0] for name, headers in found.items() if headers}
 
 
 def _list_consent_errors(row: files.Row, yes_no_columns: list[str]) -> Iterator[str]:

@@ -7,10 +7,9 @@ from dataclasses import replace
 from itertools import accumulate
 
 from boucle.before.town.importing import engine as entries_engine
-from boucle.commons.imports.columns import PHONE_WORDS
+from boucle.commons.imports.columns import PHONE_WORDS, Matcher
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.files.engine.documents.blocks import Table
-from boucle.foundation.files.engine.headers import normalize_header
 from boucle.foundation.files.engine.table import Row
 
 KEY_FIELDS = {"directory": "function", "means": "name", "refuges": "name", "stakes": "name"}
@@ -24,7 +23,8 @@ TOPICS = {
 REGISTER_TITLE = re.compile(r"personnes (vulnerables|fragiles|isolees|agees|a risques?)")
 PHONE_HEADER = re.compile(rf"\b({PHONE_WORDS})\b")
 PHONE_CELL = re.compile(r"\+?[\d ./-]{2,20}")
-NAME_HEADER = re.compile(r"\b(nom|prenom)s?\b")
+PLACE_CONTACTS = Matcher(patterns={"contact_phone": PHONE_HEADER.pattern})
+DIRECTORY_CONTACTS = Matcher(patterns={**PLACE_CONTACTS.patterns, "contact_name": r"\b(nom|prenom)s?\b"})
 
 
 def add_missing_header(table: Table) -> Table:
@@ -75,10 +75,8 @@ def map_columns(columns: list[str], content: str) -> dict[str, str]:
     unmapped or holds an organisation or a place. Failing that, use the table's first column.
     """
     mapping = entries_engine.guess_column_mapping(columns, content)
-    for field, pattern in (("contact_phone", PHONE_HEADER), ("contact_name", NAME_HEADER)):
-        free = [column for column in columns if not mapping[column] and pattern.search(normalize_header(column))]
-        if free and field not in mapping.values() and (field == "contact_phone" or content == "directory"):
-            mapping[free[0]] = field
+    contacts = DIRECTORY_CONTACTS if content == "directory" else PLACE_CONTACTS
+    mapping |= contacts.match(columns, {column: field for column, field in mapping.items() if field})
     if KEY_FIELDS[content] not in mapping.values():
         first = next((column for column in columns if mapping[column] in ("", "organisation", "place")), columns[0])
         mapping[first] = KEY_FIELDS[content]

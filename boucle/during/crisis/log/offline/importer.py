@@ -63,8 +63,8 @@ class LogImporter(Importer[entries.EntryDraft]):
 
     def guess_mapping(self, sheet: Sheet) -> dict[str, str]:
         """Map every recognised header: a row's hash covers the first filled cell of each field."""
-        names = {header: each.name for each in COLUMNS for header in each.find_headers(sheet.table.columns)}
-        return {header: names.get(header, "") for header in sheet.table.columns}
+        matcher = self.matcher
+        return {header: matcher.classify(header) or "" for header in sheet.table.columns}
 
     def prepare(self, rows: list[Row[entries.EntryDraft]]) -> None:
         self.order = dates.detect_date_order(row["day"] or row["happened_at"] for row in rows)

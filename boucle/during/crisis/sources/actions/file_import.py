@@ -79,7 +79,7 @@ class MessageImporter(Importer[MessageDraft]):
 
     def prepare(self, rows: list[Row[MessageDraft]]) -> None:
         self.order = dates.detect_date_order(row["at"] for row in rows)
-        if not COLUMNS[0].find_headers(list(self.mapping)):
+        if not self.matcher.find(self.mapping)["text"]:
             note = _("The messages were read in the column “%(column)s”: none is called “message”.")
             self.report.notes += [note % {"column": header} for header, name in self.mapping.items() if name == "text"]
 

@@ -10,23 +10,29 @@ import numpy as np
 from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
+from boucle.commons.imports.columns import Matcher
 from boucle.during.mutual_aid.engine import pairing
 from boucle.during.mutual_aid.enums import ANY_TIME_SLOT
 from boucle.foundation import files
 from boucle.foundation.core import errors, text
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import numbers, units
-from boucle.foundation.files.engine.headers import normalize_header
 
 HELP = "Match needs with offers at the least total cost, from two anonymous CSV files, and explain each pair."
 NEED_DEFAULTS = {"moments": ANY_TIME_SLOT, "trust": 0, "waited": 0}
 OFFER_DEFAULTS = {"moments": ANY_TIME_SLOT, "trust": 0, "reach": 5, "people": 1, "helped": 0, "asked": 0}
-COLUMN_ALIASES = {
-    "latitude": "lat", "longitude": "lon", "lng": "lon", "materiel": "theme", "categorie": "theme", "type": "theme",
-    "quantite": "people", "quantity": "people", "rayon": "reach", "personnes": "people", "places": "people",
-    "nombre de personnes": "people", "nb de personnes": "people", "attente": "waited", "jours d attente": "waited",
-    "confiance": "trust", "identifiant": "id",
-}  # fmt: skip
+OTHER_HEADERS = {
+    "id": "identifiant",
+    "lat": "latitude",
+    "lon": "longitude|lng",
+    "theme": "materiel|categorie|type",
+    "people": "quantite|quantity|personnes|places|nombre de personnes|nb de personnes",
+    "reach": "rayon",
+    "waited": "attente|jours d attente",
+    "trust": "confiance",
+}
+OWN_NAMES = Matcher({name: name for name in (*OTHER_HEADERS, *OFFER_DEFAULTS)})
+OTHER_NAMES = Matcher(OTHER_HEADERS, is_ranked=False)
 UNITS = {"reach": numbers.KILOMETRES, "waited": numbers.DAYS, "people": numbers.PEOPLE, "helped": numbers.PEOPLE}
 RANGES = {"lat": (-90, 90), "lon": (-180, 180), "moments": (0, ANY_TIME_SLOT), "trust": (0, 3)}
 OTHER_RANGE = (0, 10**9)
@@ -107,10 +113,12 @@ def _build_arrays(rows: list[dict[str, Any]], themes: dict[str, int], *names: st
 
 def _load_rows(path: str, defaults: dict[str, int], notes: list[str]) -> list[dict[str, Any]]:
     wanted = {"id", "lat", "lon", "theme", *defaults}
+    known = Matcher(OTHER_HEADERS | {"": "|".join(wanted)})
     try:
         with Path(path).open("rb") as file:
-            table = files.read_table(file, known=[*wanted, *COLUMN_ALIASES], max_bytes=None)
-            names = _name_columns(table.columns)
+            table = files.read_table(file, known=known, max_bytes=None)
+            matched = OTHER_NAMES.match(table.columns, OWN_NAMES.match(table.columns))
+            names = {column: matched.get(column, f"#{column}") for column in table.columns}
             rows = [(row.line, _rename_cells(path, row, names)) for row in table.rows]
     except OSError as error:
         message = _("“%(path)s” cannot be read: %(reason)s.")
@@ -126,19 +134,6 @@ def _load_rows(path: str, defaults: dict[str, int], notes: list[str]) -> list[di
     notes += [note % {"file": Path(path).name, "id": each} for each, count in ids.items() if count > 1]
     has_point = any("lat" in cells or "lon" in cells for _line, cells in rows)
     return [_parse_row(path, line, cells, defaults, notes, has_point=has_point) for line, cells in rows]
-
-
-def _name_columns(columns: list[str]) -> dict[str, str]:
-    """Map each header to its standard column name.
-
-    If several headers map to one name, prefer the header that is not an alias, then the first. The other headers get a
-    name that starts with "#", so their columns are ignored.
-    """
-    names: dict[str, str] = {}
-    for column in sorted(columns, key=lambda each: normalize_header(each) in COLUMN_ALIASES):
-        name = COLUMN_ALIASES.get(normalize_header(column), normalize_header(column))
-        names[column] = f"#{column}" if name in names.values() else name
-    return names
 
 
 def _rename_cells(path: str, row: files.Row, names: dict[str, str]) -> dict[str, str]:
