@@ -1,9 +1,9 @@
 """Imports declare their headers to the one matcher."""
 
 import ast
+from pathlib import Path
 
-from tests.architecture.test_conventions import CODE, name, parse
-
+ROOT = Path(__file__).resolve().parents[2]
 READERS = {"read_table", "read_sheet"}
 # These take their matcher from their caller or from a module beside them.
 DECLARED_ELSEWHERE = {
@@ -16,9 +16,9 @@ DECLARED_ELSEWHERE = {
 
 def test_a_module_that_looks_for_a_header_row_declares_a_matcher() -> None:
     without = set()
-    for path in CODE:
+    for path in (ROOT / "boucle").rglob("*.py"):
         if "known=" in path.read_text("utf-8"):
-            names = {getattr(node, "attr", getattr(node, "id", "")) for node in ast.walk(parse(path))}
+            names = {getattr(node, "attr", getattr(node, "id", "")) for node in ast.walk(ast.parse(path.read_bytes()))}
             if names & READERS and not names & {"Matcher", "build_matcher"}:
-                without.add(name(path))
+                without.add(path.relative_to(ROOT).as_posix())
     assert without == DECLARED_ELSEWHERE

@@ -1,6 +1,7 @@
 """A file that works as listings works as the town's places, without false doubts."""
 
 import pytest
+from django.urls import reverse
 
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Refuge, Stake
@@ -55,8 +56,10 @@ def test_the_national_school_directory_is_published_as_listings(sevres):
     assert list_published() == expected, list_row_messages(run)
 
 
-def test_the_national_school_directory_gives_the_towns_places(client, db):
-    _address, page = preview(client, Content.STAKES, SCHOOLS)
+def test_the_national_school_directory_gives_the_towns_places(client, sevres):
+    town = territories_actions.open_territory(territory=Territory.objects.get(name="Bressuire"))
+    client.force_login(accounts.coordinator(town))
+    page = client.post(reverse("town:import", args=[town.slug, Content.STAKES]), {"pasted": SCHOOLS})
     assert (page.context["choices"].questions, page.context["doubtful"]) == ([], [])
     import_pages.confirm(client, page)
     school = Stake.objects.values_list("name", "variety", "address", "lat", "lon", "people", "contact__phone").first()

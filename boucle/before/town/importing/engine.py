@@ -6,7 +6,7 @@ from itertools import takewhile
 
 from boucle.commons.imports import columns as vocabulary
 from boucle.commons.imports.columns import Matcher, find_headers
-from boucle.commons.opendata.engine import column_content, synonyms
+from boucle.commons.opendata.engine import checks, column_content, synonyms
 from boucle.foundation.files.engine.headers import is_private_header, normalize_header
 
 SITE_HEADERS = "site|batiment"
@@ -166,11 +166,17 @@ def _complete_as_listings(
     fields = {each: field for each, field in own.items() if field != "point" or not position}
     if "name" not in fields.values():  # “Lieu” is the name when another column gives the address
         fields = {each: field for each, field in fields.items() if guessed.get(each) != "title"}
+    if "address" in guessed.values():  # a “location” may hold coordinates
+        fields = {each: name for each, name in fields.items() if name not in ADDRESS_FIELDS or not is_code(each, rows)}
     missing = HEADERS[content].keys() - fields.values()
     for column, target in guessed.items():
         for field in missing.intersection(LISTING_FIELDS.get(target, ())):
             fields.setdefault(column, field)
     return fields
+
+
+def is_code(column: str, rows: column_content.Rows) -> bool:
+    return checks.is_mostly(checks.MACHINE_TEXT.match, [row[column] for row in rows if row.get(column)])
 
 
 def _find_latest_quantity(columns: Sequence[str]) -> list[str]:

@@ -12,7 +12,7 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 from django.utils.translation import override
 
-from boucle.before.town.importing import corrections, directory_import, publication
+from boucle.before.town.importing import corrections, directory_import, places, publication
 from boucle.before.town.importing.row_parser import (
     MAX_NAME_LENGTH,
     PHONE_FIELDS,
@@ -22,7 +22,7 @@ from boucle.before.town.importing.row_parser import (
     RowParser,
     revise_name,
 )
-from boucle.before.town.models import Entry, Means, Person
+from boucle.before.town.models import Entry, Means, Person, Refuge, Stake
 from boucle.before.town.records import queries
 from boucle.before.town.records.actions import editing
 from boucle.before.town.records.sets import EntrySet
@@ -34,9 +34,11 @@ from boucle.foundation.files.cells import scalars
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.personal_data.enums import ImportedList
 from boucle.foundation.personal_data.suppressions import SuppressionList
+from boucle.foundation.territories.engine import points
 
 IDENTIFIER = re.compile(r"(?=.*\d)(?=.*[A-Z])[A-Z\d][A-Z\d ./-]{1,19}")  # a plate or a serial number
 
+PLACE_MODELS = (Stake, Refuge)
 MAX_MISSING = 20
 CHOICE_LANGUAGES = ("fr", "en")  # files may label choices in either language
 
@@ -86,6 +88,31 @@ class RowImporter:
         self.is_staff = False  # whether the report may quote stored values
         self.suppressed = SuppressionList(ImportedList.TOWN)
         self.suffixes = self.find_suffixes(rows) if type_.model is Means else {}
+        self.communes = places.CommuneCheck(entry_set.town, columns)
+        self.warnings: dict[int, str] = {}  # by line, for the rows of another commune
+        self.place_ids: dict[int, str] = {}  # by line; it ends the key of a place, to tell namesakes apart
+        self.locate_rows()
+
+    def locate_rows(self) -> None:
+        listed = defaultdict(list)
+        for row in (row for row in self.rows if not row.problem):
+            data = self.parser.parse(row).data
+            point = points.parse_point(data.get("point", ""))
+            commune, warning = self.communes.locate(row, point)
+            self.warnings[row.line] = warning
+            counts = {name: data[name] for name in self.type.totals if data.get(name)}
+            key = self.build_key(data.get(name, "") for name in self.type.key)
+            listed[key].append(places.Place(row.line, point, counts, commune, warning))
+        if self.type.model not in PLACE_MODELS:
+            return
+        stored = defaultdict(list)
+        for key, entry in self.existing.items():
+            values = vars(entry)
+            point = None if values["lat"] is None else (values["lat"], values["lon"])
+            counts = {name: str(values[name]) for name in self.type.totals}
+            stored[key[:-1]].append(places.Place(entry.pk, point, counts))
+        for key, namesakes in listed.items():
+            self.place_ids |= places.identify(namesakes, stored[key])
 
     def find_suffixes(self, rows: Sequence[files.Row]) -> dict[int, str]:
         """Map line numbers to the suffixes that distinguish resources with the same name."""
@@ -104,9 +131,14 @@ class RowImporter:
 
     def get_key(self, entry: Entry) -> tuple[str, ...]:
         contact = getattr(entry, "contact", None)
-        return self.build_key(
+        key = self.build_key(
             (getattr(contact, "name", "") if name == "contact_name" else getattr(entry, name)) for name in self.type.key
         )
+        return (*key, str(entry.pk)) if self.type.model in PLACE_MODELS else key
+
+    def get_row_key(self, row: files.Row, data: Mapping[str, Any]) -> tuple[str, ...]:
+        key = self.build_key(data.get(name, "") for name in self.type.key)
+        return (*key, self.place_ids[row.line]) if self.type.model in PLACE_MODELS else key
 
     def build_key(self, values: Iterable[Any]) -> tuple[str, ...]:
         """Return the key used to detect duplicates. A remark appended to a resource's name is ignored."""
@@ -162,26 +194,26 @@ class RowImporter:
         display = self.describe(form, parsed.deputies)
         if form.errors:
             sentence = _format_form_errors(form)
-            if self.build_key(parsed.data.get(name, "") for name in self.type.key) in self.existing:
+            if self.get_row_key(row, parsed.data) in self.existing:
                 sentence += " " + _("The earlier entry stays in the plan.")
             report.add(row.line, display, Outcome.LEFT_OUT, sentence)
             return None
-        key = self.build_key(form.cleaned_data[name] for name in self.type.key)
+        key = self.get_row_key(row, form.cleaned_data)
         first = self.first_lines.setdefault(key, row.line)
         if first != row.line:
             sentence = _("Same entry as line %(line)s, whose values are kept.") % {"line": first}
             sentence = " ".join(
                 filter(None, [sentence, self.format_ignored_counts(row), _format_ignored_remark(parsed.remark)])
             )
-            report.add(row.line, display, Outcome.KNOWN, sentence)
+            report.add(row.line, display, Outcome.KNOWN, self.warnings[row.line], sentence)
             return None
         if key in self.existing:
             outcome, sentence = self.queue_correction(self.existing[key], form, row, parsed)
-            report.add(row.line, display, outcome, sentence)
+            report.add(row.line, display, outcome, self.warnings[row.line], sentence)
             return None
         report.has_altered_cell |= len(parsed.notes) > parsed.has_inferred_type
         is_open = self.type.is_public_by_default and self.offer_publication(form, row, parsed)
-        report.add(row.line, display, Outcome.NEW, *parsed.notes)
+        report.add(row.line, display, Outcome.NEW, self.warnings[row.line], *parsed.notes)
         self.principals.append(parsed.deputy_of)
         self.deputy_cells.append(list(filter(None, parsed.deputies)))
         return editing.EntryDraft({**form.get_entry_values(), "is_open": is_open}, form.get_contact_details())

@@ -117,7 +117,12 @@ class EntryImporter(FileImporter):
     def find_rivals(self, sheet: sheets.Sheet, guessed: Mapping[str, str]) -> dict[str, list[str]]:
         """Only headers compete, since cells would always suggest another name. A point given twice is the same."""
         rivals = super().find_rivals(replace(sheet, rows=[]), guessed)
-        return {name: headers for name, headers in rivals.items() if name != "point"}
+        sample = [row.cells for row in sheet.rows[: importer.SAMPLE_ROWS]]
+        return {
+            name: [each for each in headers if guessed[each] or not engine.is_code(each, sample)]
+            for name, headers in rivals.items()
+            if name != "point"
+        }
 
     def list_targets(self, header: str) -> Mapping[str, Any]:
         extra = EXTRA_LABELS.get(self.type.content, {})

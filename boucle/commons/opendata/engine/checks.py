@@ -14,7 +14,10 @@ MIN_SHARE = 0.7  # of a column's filled cells
 MAX_CAPACITY = 50_000
 DEGREES = re.compile(r"[-+−–]?\d{1,3}[.,]\d{3,}")
 PAIR = re.compile(rf"{DEGREES.pattern}[,; ]+{DEGREES.pattern}")
-MACHINE_TEXT = re.compile(rf"""\[?\{{\s*["']|\[\[|(MULTI)?(POINT|POLYGON|LINESTRING) ?\([-(\d]|{PAIR.pattern}""")
+BRACKETED_PAIR = r"\[ *-?\d+\.\d+ *, *-?\d+\.\d+ *\]"
+MACHINE_TEXT = re.compile(
+    rf"""\[?\{{\s*["']|\[\[|(MULTI)?(POINT|POLYGON|LINESTRING) ?\([-(\d]|{PAIR.pattern}|{BRACKETED_PAIR}"""
+)
 HOUSE_NUMBER = re.compile(r"\d{1,4}(?: ?[a-z]{1,3}|[-/]\d{1,4})?", re.IGNORECASE)
 STREET_GRADE = re.compile(rf"((numero|plaque|centre|milieu) (de |dans )?(la )?)?{synonyms.STREET.pattern}")
 CAPACITY_HEADER = re.compile(r"\b(capacite|capacity|places|lits)\b")

@@ -28,7 +28,7 @@ HEADERS: dict[str, str] = {
     "keywords": "etiquettes|tags|mots cles|motscles|keywords|labels|mot cle",
     "address": f"{columns.ADDRESS}|addr housenumber|addr street|complement adresse|ou",
     "postal_code": columns.POSTAL_CODE,
-    "commune": f"{columns.COMMUNE}|{columns.COMMUNE_CODE}",
+    "commune": f"{columns.COMMUNE_WORDS}|commune insee|{columns.COMMUNE}|{columns.COMMUNE_CODE}",
     "point": columns.POINT,
     "lat": columns.LATITUDE,
     "lon": columns.LONGITUDE,
