@@ -91,8 +91,9 @@ def _select_unmatched(live: sqlite3.Connection, model: tables.Model, schema: str
     table = model._meta.db_table
     key = model._meta.pk
     columns = ", ".join(f'a."{field.column}"' for field in fields)
+    compared = [each for each in fields if each.name != policies.OWN_COLUMNS.get(model._meta.label)]
     # The unary plus leaves the primary key as the only index that SQLite can choose.
-    same = " AND ".join(f'+b."{field.column}" IS a."{field.column}"' for field in fields)
+    same = " AND ".join(f'+b."{field.column}" IS a."{field.column}"' for field in compared)
     cursor = live.execute(
         f'SELECT {columns} FROM {schema}."{table}" a WHERE NOT EXISTS'
         f' (SELECT 1 FROM {other_schema}."{table}" b WHERE b."{key.column}" = a."{key.column}" AND {same})'

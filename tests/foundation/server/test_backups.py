@@ -49,6 +49,7 @@ def test_a_restore_returns_the_backed_up_data_and_drops_later_data(tmp_path: Pat
     settings.BOUCLE = {**settings.BOUCLE, "BACKUP_DIR": str(tmp_path / "kept")}
     add_places("A", "B")
     User.objects.create_user("ana@example.org", name="Ana")
+    Territory.objects.update(is_open=True)
     manifest = dump.create_backup(target=tmp_path / "copy.tar.gz")
     assert (manifest["rows"]["territories_territory"], manifest["engine"]) == (2, connection.vendor)
     assert (tmp_path / "copy.tar.gz").stat().st_mode & 0o077 == 0

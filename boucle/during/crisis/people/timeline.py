@@ -43,10 +43,11 @@ def list_events(case: Case) -> list[Event]:
     events = [_describe_update(each) for each in updates[:MAX_EVENTS]]
     events += _iter_channels(case)
     events += _iter_parts(case)
+    where = _("perhaps in the zone") if case.is_unlocated else case.street
     if case.zone and case.instruction:
-        events.append(Event(case.zone.created_at, _("Order to evacuate"), case.street))
+        events.append(Event(case.zone.created_at, _("Order to evacuate"), where))
     if case.zone and case.zone.ended_at and case.is_lifted:
-        events.append(Event(case.zone.ended_at, _("Order to return"), case.street))
+        events.append(Event(case.zone.ended_at, _("Order to return"), where))
     return sorted(dict.fromkeys(events), key=lambda event: event.at, reverse=True)[:MAX_EVENTS]
 
 

@@ -12,7 +12,6 @@ from typing import Any
 from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
 from django.db import connection, transaction
-from django.db.models import F
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, progress
@@ -38,7 +37,6 @@ from boucle.foundation.server.backups.archive import BackupError
 from boucle.foundation.server.models import Heartbeat, StoredSetting
 from boucle.foundation.server.queries import servers, stored_settings
 from boucle.foundation.territories.basemap import sharing
-from boucle.foundation.territories.models import Territory
 
 FOLDER_SETTINGS = ("BOUCLE_COPIES", "BOUCLE_STATIC_COPY")
 LOCAL_SETTINGS = ("DATABASE_URL", "BOUCLE_DATA", *FOLDER_SETTINGS)
@@ -86,7 +84,7 @@ def restore_backup(
         _restore_settings(folder / archive.SETTINGS_FILE, is_new_server=key != "same")
         unset_folders = _list_unset_folders(folder / archive.SETTINGS_FILE)
         _restore_basemap(folder / archive.BASEMAP_FILE)
-    _reset_after_restore(made_at)
+    _reset_after_restore()
     on_progress(_("5/5 Checking the histories…"))
     contributions = Contribution.objects.all()
     broken = [reference for reference, _ in lifecycle_queries.iter_broken_histories(contributions)]
@@ -216,12 +214,9 @@ def _restore_basemap(backed_up: Path) -> None:
         sharing.publish()
 
 
-def _reset_after_restore(made_at: datetime) -> None:
-    """Reset the heartbeats, and invalidate the cached pages of every territory."""
+def _reset_after_restore() -> None:
     ContentType.objects.clear_cache()
     now = clock.now()
     Heartbeat.objects.exclude(name="worker").exclude(name__startswith=servers.PREFIX).update(at=now)
     # A backup made during an upgrade contains the maintenance flag.
     StoredSetting.objects.filter(name=stored_settings.MAINTENANCE).delete()
-    seconds = max(0, int((now - made_at).total_seconds()))
-    Territory.objects.update(revision=F("revision") + seconds + 1)

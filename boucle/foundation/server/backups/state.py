@@ -92,6 +92,11 @@ def diagnose_restore() -> Finding:
 
 def format_restore_warning(restored_to: datetime | None, unchecked_since: datetime | None) -> str:
     lost = _("This site was restored as it was on %(since)s. Enter again the later orders, alerts and calls.")
+    if restored_to and StoredSetting.objects.filter(name=stored_settings.LAPTOP).exists():
+        lost = _(
+            "This site was restored as it was on %(since)s. Connect the standby laptop first. "
+            "Enter again only what it lacks."
+        )
     undone = _(
         "Repeat any erasure, end of access, revocation of a key or link, unsubscription or STOP made since %(since)s."
     )

@@ -21,13 +21,13 @@ from boucle.during.crisis.models import Room
 from boucle.foundation.core import clock, ids
 from boucle.foundation.open_items.actions import store as open_items_store
 from boucle.foundation.server.actions import sequences
-from boucle.foundation.server.actions.restores import mark_up_to_date
 from boucle.foundation.situations.models import Situation
 from boucle.standby.copies import tables
 from boucle.standby.journals import changes, envelope, former_rows, queries
 from boucle.standby.journals.actions import reconcile, repair, rows
 from boucle.standby.journals.changes import Change, Key
 from boucle.standby.models import Conflict, Laptop, Receipt, RestorePoint, StandbyError
+from boucle.standby.restores import actions as restores_actions
 from boucle.standby.restores import queries as restores_queries
 
 
@@ -87,6 +87,8 @@ def _receive_journal(journal: dict[str, Any], digest: str) -> int:
         repair.repair_derived_data(merge)
         log_merge(merge, is_refill=bool(journal.get("point")), is_exchange=journal.get("is_exchange", False))
         reconcile.reconcile(merge, datetime.fromisoformat(journal["since"]) if journal.get("since") else None)
+    if journal.get("point"):
+        restores_actions.end_refill(point=journal["point"], copied_at=datetime.fromisoformat(journal["since"]))
     if not journal.get("is_exchange"):  # those come every few seconds
         open_items_store.rebuild()
     receipt = Receipt.objects.create(
@@ -109,9 +111,7 @@ def _check_starting_point(journal: dict[str, Any]) -> None:
     if point := journal.get("point"):
         if not RestorePoint.objects.filter(uid=point).exists():
             raise StandbyError(restores_queries.format_restored_error())
-        RestorePoint.objects.all().delete()
         Laptop.objects.update(served_at=journal["since"], is_ahead=False)
-        mark_up_to_date()
     elif RestorePoint.objects.exists() or restores_queries.is_site_behind(journal.get("since", "")):
         raise StandbyError(restores_queries.format_restored_error())
     elif since := journal.get("since"):

@@ -13,6 +13,7 @@ from boucle.during.crisis.models import Commitment, Household, Team, TeamMember,
 from boucle.during.crisis.orders.actions import roll
 from boucle.during.crisis.orders.addresses import Doors, select_evacuated_zones
 from boucle.during.crisis.people.actions import stays as stays_actions
+from boucle.during.crisis.shelters.actions import identity
 from boucle.during.crisis.team.actions import teams
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
@@ -30,6 +31,8 @@ def reconcile(merge: Merge, apart_since: datetime | None = None) -> None:
         stays_actions.record_stays(situation=stay.shelter.room.situation, stays=[stay])
     _apply_orders(merge)
     if apart_since:
+        arrivals = {each.pk for each in merge.applied if each.model is Household and each.old is None}
+        identity.merge_stays_made_apart(stay_ids=arrivals, since=apart_since)
         _keep_crossed_releases(merge, apart_since)
 
 

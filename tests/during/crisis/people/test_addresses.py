@@ -14,8 +14,8 @@ from boucle.during.cases.actions import erasure
 from boucle.during.cases.models import Case
 from boucle.during.crisis.maps.areas import build_zone_area
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert, Team, Zone
-from boucle.during.crisis.people import doors
-from boucle.during.crisis.people.actions import mentions
+from boucle.during.crisis.people import doors, timeline
+from boucle.during.crisis.people.actions import mentions, new_cases
 from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.register import actions as register_actions
@@ -23,7 +23,7 @@ from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.sms.models import OutgoingSms
-from boucle.foundation.territories.addresses import refresh, stored
+from boucle.foundation.territories.addresses import reader, refresh, stored
 from tests import scenes
 from tests.during.crisis.public_orders import ask
 from tests.during.crisis.subscribers.helpers import subscribe
@@ -327,3 +327,26 @@ def test_a_line_that_matched_nothing_is_corrected_without_a_return(crew, mayor):
     assert Zone.objects.get().streets == ["rue du Lavoir", "rue du Four"]
     assert ask_all(crew, ["1 rue du Four", "2 chemin de la Côte"]) == ["leave", "none"]
     assert not list_rows(crew, "rue du Boulanger")
+
+
+@pytest.mark.parametrize("is_team_sent_first", [False, True])
+def test_a_corrected_address_reaches_the_rescue_team(crew, mayor, is_team_sent_first):
+    call = {"text": "Je suis bloqué", "place": "2 rue du Lavoir", "name": "Eva", "is_urgent": "on", "origin": "phone"}
+    mayor.post(route(crew, "call"), call)
+    case = Case.objects.get()
+    steps = [
+        lambda: new_cases.correct_case(
+            case=case, user=crew.mayor, size=1, location=reader.read_address("4 rue du Lavoir", case.territory)
+        ),
+        lambda: mayor.post(route(crew, "party_team", case.pk), {"title": "Secours", "to": "Bravo"}),
+    ]
+    for step in reversed(steps) if is_team_sent_first else steps:
+        step()
+    assert "4 rue du lavoir" in Client().get(Team.objects.get().path).text.lower()
+
+
+def test_the_history_of_an_unplaced_household_names_no_evacuated_street(crew, mayor):
+    orders.give_order(mayor, crew.room, to="polygon", polygon=DRAWING)
+    case = Case.objects.first()
+    case.is_unlocated = True
+    assert [each.text for each in timeline.list_events(case)] == ["peut-être dans la zone"]

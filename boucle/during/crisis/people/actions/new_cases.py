@@ -4,6 +4,7 @@ from dataclasses import dataclass, field, replace
 from uuid import UUID, uuid5
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.during.cases import queries
@@ -12,8 +13,9 @@ from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Declaration, Household
+from boucle.during.crisis.models import Declaration, Household, Signal
 from boucle.during.crisis.orders import addresses
+from boucle.during.crisis.signals.actions import dispatch as signals_dispatch
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.matching.actions import workflow
@@ -110,6 +112,24 @@ def change_address(*, row: Case, address: Address) -> None:
     status.refresh([row.pk])
 
 
+def correct_address(*, row: Case, address: Address) -> None:
+    """Like `change_address`, and its signals follow: teams are sent to their place."""
+    former = row.full_address
+    typed = row.address
+    change_address(row=row, address=address)
+    if row.full_address == former:
+        return
+    is_about = Q(messages__case=row) | Q(messages__case__merged_into=row)
+    for signal in Signal.objects.filter(
+        is_about, place__in=[fit(Signal, "place", each) for each in (former, typed)]
+    ).distinct():
+        signal.place = fit(Signal, "place", row.full_address)
+        signal.lat = row.lat
+        signal.lon = row.lon
+        signal.save(update_fields=["place", "lat", "lon"])
+        signals_dispatch.notify_assignees_of_move(signal=signal, former=former)
+
+
 @transaction.atomic
 def correct_case(
     *, case: Case, user: User, size: int | None, name: str | None = None, location: Address | None = None
@@ -129,7 +149,7 @@ def correct_case(
         identity = listing.describe(case.situation, name, [], NO_ADDRESS, "")
         Case.objects.filter(pk=case.pk).update(name=identity["name"], name_key=identity["name_key"])
     if location is not None and location != case.location:
-        change_address(row=case, address=location)
+        correct_address(row=case, address=location)
     note = (
         site_gettext("Corrected. Number of people: %(size)d.") % {"size": size} if size else site_gettext("Corrected.")
     )
@@ -147,7 +167,7 @@ def correct_identity(*, case: Case, draft: Case) -> None:
     case.phones = draft.phones
     is_listed = case.kind != CaseKind.VICTIM and not case.situation.is_closed
     if is_listed and draft.location != case.location:
-        change_address(row=case, address=draft.location)
+        correct_address(row=case, address=draft.location)
     case.location = draft.location
     case.save(update_fields=["name", "name_key", "phones", "address"])
     case.stays.exclude(name="").update(

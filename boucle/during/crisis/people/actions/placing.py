@@ -11,15 +11,13 @@ from boucle.during.cases import queries
 from boucle.during.cases.actions import status
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
-from boucle.during.crisis.models import AlertSubscriber, Household, Message, Signal
+from boucle.during.crisis.models import AlertSubscriber, Household, Message
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.orders.actions import residents, roll
 from boucle.during.crisis.people.actions import new_cases, room
-from boucle.during.crisis.signals.actions import dispatch as signals_dispatch
 from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, params
-from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.addresses.values import Address
@@ -31,10 +29,8 @@ def place_case(*, case: Case, chosen: Address, user: User | None) -> None:
     room.lock_list(situation=case.situation)
     address = case.location.confirm_as(chosen)._replace(words=case.address or chosen.words or chosen.line)
     for row in Case.objects.filter(queries.match_group(case), address=case.address):
-        former = row.full_address
         _place_sources(row, address)
-        new_cases.change_address(row=row, address=address)
-        _move_signals(row, former)
+        new_cases.correct_address(row=row, address=address)
     case.refresh_from_db()
     source = StatusSource.STAFF if user else StatusSource.SELF
     note = site_gettext("The address was placed.")
@@ -52,17 +48,6 @@ def _place_sources(row: Case, address: Address) -> None:
         records.filter(**{records.model.WORDS: row.address}).update(**records.model.build_columns(address))
     for subscriber in _select_subscriptions(row):
         dispatch.queue_current_alerts(subscriber.pk)
-
-
-def _move_signals(row: Case, former: str) -> None:
-    if row.full_address == former:
-        return
-    for signal in Signal.objects.filter(messages__case=row, place=fit(Signal, "place", former)).distinct():
-        signal.place = fit(Signal, "place", row.full_address)
-        signal.lat = row.lat
-        signal.lon = row.lon
-        signal.save(update_fields=["place", "lat", "lon"])
-        signals_dispatch.notify_assignees_of_move(signal=signal, former=former)
 
 
 def _cannot_leave_alone(case: Case) -> bool:

@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
-from boucle.during.cases.actions import links, picks, reports
+from boucle.during.cases.actions import links, picks, reports, status
 from boucle.during.cases.engine import arrivals
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
@@ -95,8 +95,21 @@ def _list_stays(case: Case) -> list[Household]:
 
 def merge_stays(*, kept: Case, merged: Case, is_part: bool, **kwargs: Any) -> None:
     """Keep one line for the people whom two cases, about to be linked, each have in a register."""
-    earlier = _list_stays(kept)
-    added = _list_stays(merged)
+    _replace_repeats(_list_stays(kept), _list_stays(merged), kept, merged, is_part=is_part)
+
+
+def merge_stays_made_apart(*, stay_ids: Collection[int], since: datetime) -> None:
+    """The desk that entered these stays could not see those entered here `since` then, for the same household."""
+    for case in Case.objects.filter(merged__stays__in=stay_ids).distinct():
+        stays = _list_stays(case)
+        unseen = [each for each in stays if each.pk not in stay_ids and each.arrived_at >= since]
+        _replace_repeats(unseen, [each for each in stays if each.pk in stay_ids], case, case, is_part=False)
+        status.refresh([case.pk])
+
+
+def _replace_repeats(
+    earlier: list[Household], added: list[Household], kept: Case, merged: Case, *, is_part: bool
+) -> None:
     for stay in added if earlier else ():
         new = _describe(stay)
         known = list(map(_describe, earlier))
