@@ -23,7 +23,7 @@ with atheris.instrument_imports(include=["boucle"]):
     from boucle.foundation.core.errors import TranslatableError
     from boucle.foundation.files.engine import readers
     from boucle.foundation.files.engine.documents import plain_text
-from tests.factories import documents
+from tests.factories import documents, layers
 
 POLYGON = '{"type":"Polygon","coordinates":[[[4,45],[5,45],[5,46],[4,45]]]}'
 GEOJSON = f'{{"features":[{{"type":"Feature","properties":{{"a":[1]}},"geometry":{POLYGON}}}]}}'
@@ -45,6 +45,7 @@ REFERENCES = [
     '[{"title":"T","type":"book","author":[{"family":"A"}],"issued":{"date-parts":[[2020,1]]}}]',
 ]
 REPORT = "1er mars 2026\nSESSION 1 – Eau\nIntervenants :\n- A B (c)\nRessources :\n→ *D* : http://a.example/ 2/3/2020\n"
+LAYER = layers.members([([layers.square(), layers.square(side=9)[::-1]], {"ZONE": "é"})], "a")
 
 
 def read_table(data):
@@ -57,6 +58,16 @@ def read_document(data):
         list(map(markdown.format_block, chapter.blocks))
 
 
+def read_zone(data):
+    zones_engine.survey_classes(io.BytesIO(data))
+    zones_engine.merge_polygons(io.BytesIO(data))
+
+
+def vary_member(name):
+    """A zip's checksums would stop nearly every mutation."""
+    return lambda data: read_zone(layers.pack(LAYER | {name: data})), [LAYER[name]]
+
+
 def decode(data):
     return data.decode(errors="replace")
 
@@ -66,7 +77,8 @@ TARGETS = {
     "json": (read_table, [GEOJSON, RECORDS]),
     "markup": (read_table, [KML, HTML]),
     "zip": (read_table, [documents.archive({"a.kml": KML}), documents.odt("")]),
-    "zone": (lambda data: zones_engine.merge_polygons(io.BytesIO(data)), [GEOJSON, POLYGON]),
+    "zone": (read_zone, [GEOJSON, POLYGON, layers.geojson([([layers.square()], {})]), layers.pack(LAYER)]),
+    **{suffix: vary_member(f"a.{suffix}") for suffix in ("shp", "dbf", "prj")},
     "docx": (lambda data: read_document(documents.docx(decode(data))), [DOCX]),
     "odt": (lambda data: read_document(documents.odt(decode(data))), [ODT]),
     "references": (lambda data: formats.parse_references(decode(data)), REFERENCES),

@@ -2,6 +2,7 @@
 
 from django.utils.translation import gettext_lazy as _
 
+from boucle.before.town.exposure import actions as exposure_actions
 from boucle.before.town.models import Holder, Person, PersonPhoneKey
 from boucle.foundation.core import phones
 from boucle.foundation.lifecycle.actions import contact
@@ -60,6 +61,7 @@ declare(
         contact="contact",
         imported_list=ImportedList.TOWN,
     ),
+    Purge("uploaded map files", exposure_actions.purge_files),
     Purge("phone keys of plans", lambda: _delete_private_keys(Person.objects.filter(contact=None))),
 )
 declare_impersonal(

@@ -84,7 +84,7 @@ def test_a_zone_is_private_until_it_is_published(client: Client, plan: Plan) -> 
     [
         ("<kml/>", "not valid GeoJSON"),
         ('{"type": "Point", "coordinates": [4, 45]}', "No area"),
-        ('{"type": "Polygon", "coordinates": [[[8e5, 65e5], [9e5, 65e5], [9e5, 66e5], [8e5, 65e5]]]}', "Lambert"),
+        ('{"type": "Polygon", "coordinates": [[[8e5, 65e5], [9e5, 65e5], [9e5, 66e5], [8e5, 65e5]]]}', "projection"),
     ],
 )
 def test_an_unusable_zone_gets_its_cause(data: str, cause: str) -> None:

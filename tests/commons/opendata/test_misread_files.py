@@ -11,7 +11,7 @@ from boucle.commons.opendata.actions import batches, runs
 from boucle.commons.opendata.queries import imports
 from boucle.during.initiatives.enums import decode_audiences
 from boucle.foundation.core import isolation
-from boucle.foundation.files.engine import lambert
+from boucle.foundation.files.engine import projections
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.territories import actions as territories_actions
@@ -150,8 +150,9 @@ def test_lambert_coordinates_are_converted(load):
         (735000, 648000, (50.63635, 5.570346)),
     ],
 )
-def test_belgian_coordinates_are_within_three_metres_of_proj(x, y, expected):
-    assert lambert.to_wgs84(lambert.find_projection(x, y), x, y) == pytest.approx(expected, abs=2e-5)
+def test_belgian_coordinates_are_told_apart_by_their_range(x, y, expected):
+    lon, lat = projections.find_transformer(projections.find_lambert(x, y)).transform(x, y)
+    assert (lat, lon) == pytest.approx(expected, abs=2e-5)
 
 
 @pytest.mark.parametrize(("old", "new"), [("3 rue", "33 rue"), ("Granit", "Granite")])

@@ -1,15 +1,20 @@
 """Add, publish and delete a town's hazard zones, and store its past disasters."""
 
+import shutil
+import time
 from collections.abc import Iterable
-from typing import Any
+from typing import IO, Any
 
 from django.db import transaction
 
+from boucle.before.town.exposure import queries
 from boucle.before.town.models import Disaster, HazardZone
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.actions import bump_revisions
 from boucle.foundation.territories.models import Territory
+
+FILE_SECONDS = 7 * 24 * 60 * 60
 
 
 @transaction.atomic
@@ -39,6 +44,23 @@ def delete_zone(*, zone: HazardZone, user: User) -> None:
     accounts_rules.check_coordinate(user, zone.town_id)
     zone.delete()
     bump_revisions(territory_ids=[zone.town_id])
+
+
+def store_file(*, file: IO[bytes], key: str) -> None:
+    """Keep a map file for the zone form, where any coordinator who has the key can use it."""
+    queries.get_file_folder().mkdir(exist_ok=True)
+    file.seek(0)
+    with queries.get_file_path(key).open("wb") as copy:
+        shutil.copyfileobj(file, copy)
+
+
+def purge_files() -> int:
+    expired = [
+        each for each in queries.get_file_folder().glob("*") if each.stat().st_mtime < time.time() - FILE_SECONDS
+    ]
+    for path in expired:
+        path.unlink(missing_ok=True)
+    return len(expired)
 
 
 def add_disasters(disasters: Iterable[Disaster]) -> list[Disaster]:

@@ -1,7 +1,10 @@
 """List a territory's hazard zones and past disasters."""
 
+import hashlib
 from collections.abc import Sequence
+from pathlib import Path
 
+from django.conf import settings
 from django.db.models import Q, QuerySet
 from django.utils.translation import gettext as _
 
@@ -45,6 +48,15 @@ def describe_unmapped(town: Territory, zones: Sequence[HazardZone]) -> str:
     if names := ", ".join(str(hazard.label) for hazard in LOCAL_HAZARDS if hazard in unmapped):
         return _("Not mapped: %(hazards)s. Any address may be exposed.") % {"hazards": names}
     return "" if zones else _("No hazard zone is mapped. Any address may be exposed.")
+
+
+def get_file_folder() -> Path:
+    return Path(settings.DATA) / "layers"
+
+
+def get_file_path(key: str) -> Path:
+    """Return where a map file waits for its answers. Any text is a safe key."""
+    return get_file_folder() / hashlib.sha256(key.encode()).hexdigest()
 
 
 def list_disasters(town: Territory) -> list[Disaster]:

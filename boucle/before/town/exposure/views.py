@@ -1,5 +1,7 @@
 """The town's map, with who is exposed in each zone. Its coordinators add and remove zones there."""
 
+import base64
+import secrets
 from collections.abc import Sequence
 from typing import Any
 
@@ -11,7 +13,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.town import views
 from boucle.before.town.exposure import actions, census, queries
-from boucle.before.town.exposure.forms import ZoneForm
+from boucle.before.town.exposure.forms import LayerForm, ZoneForm
 from boucle.before.town.models import HazardZone, Stake
 from boucle.commons.maps import views as maps_views
 from boucle.commons.maps.queries import drawing
@@ -32,7 +34,15 @@ class ZoneCommandForm(ButtonForm):
 def zone_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Show a town's hazard zones and who is in them, or add a zone."""
     town = views.get_town(request, slug)
+    if "layer" in request.GET:
+        return _ask_about_file(request, town)
     form = ZoneForm(form_actions.get_post_data(request), request.FILES or None, territory=town)
+    form.full_clean()
+    if form.pending_file:
+        key = secrets.token_urlsafe(16)
+        actions.store_file(file=form.pending_file, key=key)
+        answers = {name: value for name, value in form.cleaned_data.items() if value}
+        return redirect(reverse("town:zones", args=[slug], query={"layer": key, **answers}))
 
     def get_context() -> dict[str, Any]:
         zones = queries.list_zones(town, is_staff=True)
@@ -50,6 +60,30 @@ def zone_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         success=_("Your changes are saved."),
         next_url=reverse("town:zones", args=[slug]),
         template="town/zones.html",
+        get_context=get_context,
+    )
+
+
+def _ask_about_file(request: MemberRequest, town: Territory) -> HttpResponseBase:
+    path = queries.get_file_path(request.GET["layer"])
+    if not path.exists():
+        messages.error(request, _("This map file is no longer available. Choose it again."))
+        return redirect("town:zones", town.slug)
+    is_saving = bool(request.POST) and "show" not in request.POST
+    form = LayerForm(request.POST or request.GET, path=path, territory=town, is_saving=is_saving)
+
+    def get_context() -> dict[str, Any]:
+        drawn = form.draw_classes()  # inline, since a request of its own would read the file again
+        image = maps_views.build_image_response(drawn).content if drawn else b""
+        return {"place": town, "image": base64.b64encode(image).decode()}
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: [actions.save_zone(town=town, user=request.user, **zone) for zone in form.build_zones()],
+        success=_("Your changes are saved."),
+        next_url=reverse("town:zones", args=[town.slug]),
+        template="town/layer.html",
         get_context=get_context,
     )
 

@@ -96,6 +96,10 @@ def draw_map(territory: Territory, zones: Sequence[Area], places: Sequence[Place
     return PlanMap(f'<svg xmlns="http://www.w3.org/2000/svg" {size}>{"".join(shapes)}</svg>', legend)
 
 
+def format_letter(index: int) -> str:
+    return ascii_uppercase[index % 26] + str(index // 26 or "")
+
+
 def _draw_background(territory: Territory, ground: background.Background) -> Iterator[str]:
     has_small_streets = any(tile.key[0] >= FIRST_ZOOM[Kind.STREET] for tile in ground.tiles)
     placed = ground.tiles if has_small_streets else streets.place_tiles(ground.view, MIN_TILE_SIZE)
@@ -113,8 +117,7 @@ def _draw_background(territory: Territory, ground: background.Background) -> Ite
 
 
 def _build_layer(index: int, zone: Area, view: outlines.Viewport) -> Layer:
-    letter = ascii_uppercase[index % 26] + str(index // 26 or "")
-    return Layer(zone, letter, COLOURS[index % len(COLOURS)], engine.project_area(zone.geometry, view))
+    return Layer(zone, format_letter(index), COLOURS[index % len(COLOURS)], engine.project_area(zone.geometry, view))
 
 
 def _draw_area(path: str, colour: str) -> str:

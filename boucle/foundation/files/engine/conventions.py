@@ -7,7 +7,7 @@ from itertools import chain, islice
 from boucle.foundation.core import text
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import numbers
-from boucle.foundation.files.engine import lambert
+from boucle.foundation.files.engine import projections
 from boucle.foundation.files.engine.table import Note, Row
 
 DITTO_MARKS = frozenset(
@@ -123,10 +123,10 @@ def _convert_position(row: Row, x_column: str, y_column: str, notes: list[Note])
         if (degrees := numbers.parse_degrees(cells.get(column, ""))) is not None:
             cells[column] = f"{degrees:.6f}"
     x, y = (numbers.parse_number(cells.get(column, "")).value or 0 for column in (x_column, y_column))
-    if projection := lambert.find_projection(x, y):
-        lat, lon = lambert.to_wgs84(projection, x, y)
+    if system := projections.find_lambert(x, y):
+        lon, lat = projections.find_transformer(system).transform(x, y)
         cells.update({x_column: f"{lon:.6f}", y_column: f"{lat:.6f}"})
-        _add_once(notes, Note("lambert", LAMBERT_NOTE, {"system": projection.name}))
+        _add_once(notes, Note("lambert", LAMBERT_NOTE, {"system": projections.SYSTEMS[system]}))
     elif x % 1 and y % 1 and _is_swapped(y, x):
         cells[x_column], cells[y_column] = cells[y_column], cells[x_column]
         _add_once(notes, Note("swapped", SWAPPED_NOTE, {"line": row.line}))

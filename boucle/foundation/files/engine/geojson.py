@@ -15,13 +15,13 @@ from boucle.foundation.core import isolation, unpacking
 from boucle.foundation.core.errors import TranslatableError
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.engine import encodings
-from boucle.foundation.files.engine.table import Row
+from boucle.foundation.files.engine.table import Row, UnreadableFileError
 
 LAT, LON = "lat", "lon"
 MAX_JSON_BYTES = 300_000_000  # it is parsed in memory
 GZIP_MAGIC = b"\x1f\x8b"
 SURROGATE = re.compile(r"\\u[dD][89a-fA-F]")
-NOT_GEOJSON = _("This is not valid GeoJSON. Convert a Shapefile or KML file to GeoJSON first, for example with QGIS.")
+NOT_GEOJSON = _("This is not valid GeoJSON. Convert it first, for example with QGIS.")
 
 
 def read_features(path: Path) -> Iterator[dict[str, Any]]:
@@ -36,18 +36,27 @@ def iter_features(file: BinaryIO) -> Iterator[dict[str, Any]]:
         yield from _walk_features(load_json(file))
     except isolation.IsolationError:
         raise
+    except UnreadableFileError as error:
+        raise (
+            isolation.IsolationError("limit") if error.is_about_limits else TranslatableError(NOT_GEOJSON)
+        ) from error
     except (ValueError, RecursionError, OSError, EOFError, zlib.error) as error:
         raise TranslatableError(NOT_GEOJSON) from error
+
+
+def count_features(file: BinaryIO) -> int:
+    return sum(1 for _feature in iter_features(file))
 
 
 def _walk_features(node: Any) -> Iterator[dict[str, Any]]:
     if not isinstance(node, dict):
         raise TranslatableError(NOT_GEOJSON)
     if isinstance(node.get("features"), list):
+        inherited = {"type": "Feature", "crs": node.get("crs")}
         for each in node["features"]:
-            yield from _walk_features({"type": "Feature", **each}) if isinstance(each, dict) else ()
+            yield from _walk_features(inherited | each) if isinstance(each, dict) else ()
     elif "coordinates" in node or "geometries" in node:
-        yield {"type": "Feature", "geometry": node, "properties": {}}
+        yield {"type": "Feature", "geometry": node, "properties": {}, "crs": node.get("crs")}
     elif node.get("type") == "Feature" or "geometry" in node:
         properties = node.get("properties")
         yield {"geometry": None, **node, "properties": properties if isinstance(properties, dict) else {}}

@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
+from boucle.foundation.core import isolation
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.files.engine import geojson
 from boucle.site.setup.datasets.client import CUT_ANSWER, Client
@@ -47,7 +48,8 @@ def _iter_pages(client: Client, url: str, query: dict[str, object], offset_name:
     for _page in range(MAX_SHAPE_PAGES):
         position = {offset_name: offset} if offset else {}  # some layers refuse any offset
         path = client.save(url, query | position, seconds=MAP_SECONDS)
-        size = sum(1 for _feature in geojson.read_features(path))
+        with path.open("rb") as file:
+            size = isolation.MAP_DATA.run(geojson.count_features, file)
         is_repeated = previous is not None and filecmp.cmp(path, previous, shallow=False)
         if not size or (is_repeated and size < PAGE_SHAPES):
             return

@@ -65,8 +65,8 @@ UPLOAD_FORMATS = {
     Dataset.SERVICES: "api-lannuaire-administration (CSV, JSON)",
     Dataset.SCHOOLS: "fr-en-annuaire-education, FASE (CSV, JSON, xlsx)",
     Dataset.ADDRESSES: "adresses-NN.csv.gz, openaddress-be….zip",
-    Dataset.FLOODS: "GeoJSON",
-    Dataset.PLANS: "assiette_sup_s (GeoJSON)",
+    Dataset.FLOODS: "Shapefile (.zip), GeoJSON",
+    Dataset.PLANS: "Shapefile (.zip), GeoJSON",
     Dataset.PLACES: ".osm.pbf, .osm, GeoJSON",
     Dataset.STREETS: ".osm.pbf, .osm, GeoJSON",
 }

@@ -2,10 +2,12 @@
 
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import cached_property
 from typing import Any
 
 from django.db.models import QuerySet
 
+from boucle.before.town.exposure import queries as exposure_queries
 from boucle.before.town.models import Disaster, Finding
 from boucle.foundation.core import clock
 from boucle.foundation.core.counts import exist_together
@@ -40,6 +42,16 @@ class DatasetState:
         """A village may have no school, and most have no flood map."""
         is_empty = self.load is not None and self.load.status == LoadStatus.EMPTY and not self.load.upload
         return self.is_present or is_empty
+
+    @cached_property
+    def zoning_towns(self) -> list[Territory]:
+        """Those in whose zone form the uploaded file can be opened, if it was handed over."""
+        if self.load is None or not exposure_queries.get_file_path(self.load.upload).exists():
+            return []
+        communes = list(select_communes(self.load.commune)[: MAX_REVIEWED_COMMUNES + 1])
+        if len(communes) > MAX_REVIEWED_COMMUNES:
+            return list(territories_queries.list_open_territories())
+        return communes
 
     @property
     def is_interrupted(self) -> bool:

@@ -16,13 +16,12 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.before.town.exposure import actions as exposure_actions
-from boucle.before.town.exposure.engine import PROJECTED
 from boucle.before.town.findings import actions as findings_actions
 from boucle.before.town.findings.engine import Found
 from boucle.foundation import files
 from boucle.foundation.core import formatting, isolation
 from boucle.foundation.core.errors import NotAllowedError, TranslatableError
-from boucle.foundation.files.engine import geojson
+from boucle.foundation.files.engine import geojson, layers
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.addresses import actions as addresses_actions
 from boucle.foundation.territories.addresses.files import AddressFileError
@@ -86,7 +85,7 @@ def _describe_error(error: Exception, dataset: Dataset, *, is_download: bool) ->
         return _(isolation.ERROR_MESSAGES["limit"])
     if is_download:
         return _("The service’s answer is incomplete, or its format has changed. Try again later, or upload a file.")
-    if isinstance(error, TranslatableError) and error.message == PROJECTED:
+    if isinstance(error, TranslatableError) and error.message == layers.NOT_SHAPEFILE:
         return _(error.message)
     message = _("The file is incomplete or in another format. Expected: %(formats)s.")
     return message % {"formats": publishers.UPLOAD_FORMATS[dataset]}
@@ -94,6 +93,8 @@ def _describe_error(error: Exception, dataset: Dataset, *, is_download: bool) ->
 
 def load(delivery: Delivery) -> str:
     """Return a summary for the user. Call it under `explain_errors`."""
+    if delivery.dataset in (Dataset.FLOODS, Dataset.PLANS) and not delivery.is_download:
+        floods.check_upload(delivery.paths[0], delivery.dataset)
     return LOADERS[delivery.dataset](delivery)
 
 

@@ -15,6 +15,7 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
+from boucle.before.town.exposure import actions as exposure_actions
 from boucle.foundation.core import clock, ids, wakeup
 from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -25,6 +26,7 @@ from boucle.foundation.territories.models import DatasetLoad, Territory
 from boucle.site.setup.datasets import downloads, queries
 from boucle.site.setup.datasets.actions import loaders
 from boucle.site.setup.datasets.client import Client
+from boucle.site.setup.datasets.readers import floods
 from boucle.site.setup.datasets.readers.communes import Communes
 
 logger = logging.getLogger("boucle.datasets")
@@ -123,7 +125,12 @@ def _run_load(load: DatasetLoad, progress: _ProgressRecorder) -> str:
             paths = downloads.download(dataset, Client(folder, progress), communes)
         else:
             paths = [get_upload_folder() / load.upload]
-        summary = loaders.load(loaders.Delivery(dataset, paths, Communes(communes), is_download, progress))
+        try:
+            summary = loaders.load(loaders.Delivery(dataset, paths, Communes(communes), is_download, progress))
+        except floods.ZoningError as error:
+            with paths[0].open("rb") as file:
+                exposure_actions.store_file(file=file, key=load.upload)
+            raise NotAllowedError(_("Choose what to keep from this file, in “Places and hazard zones”.")) from error
     if load.upload and load.commune is None:
         reuse_extract(path=paths[0], loaded=dataset, on_progress=progress)
     return summary

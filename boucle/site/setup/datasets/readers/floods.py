@@ -14,13 +14,13 @@ from boucle.before.town.enums import FindingKind
 from boucle.before.town.exposure import engine
 from boucle.before.town.findings.engine import Facts, Found
 from boucle.before.town.models import HazardZone
-from boucle.foundation.core import text
+from boucle.foundation.core import isolation, text
 from boucle.foundation.core.columns import fit
-from boucle.foundation.core.errors import TranslatableError
 from boucle.foundation.core.languages import site_language
-from boucle.foundation.files.engine import geojson
+from boucle.foundation.files.engine import layers, projections
 from boucle.foundation.situations.enums import Hazard
 from boucle.foundation.territories.addresses.coverage import METRES_PER_DEGREE
+from boucle.foundation.territories.enums import Dataset
 from boucle.foundation.territories.models import Territory
 from boucle.site.setup.datasets import publishers
 from boucle.site.setup.datasets.readers.communes import Communes
@@ -55,7 +55,26 @@ ZONES = {
 }
 # Wallonia's classes do not overlap, whereas a zone to evacuate includes those that flood before it.
 WALLOON_CLASSES = {"30": ("30", "20", "01"), "20": ("20", "01"), "10": ("01",), "01": ("01",)}
-WORLD = shapely.box(-180, -85, 180, 85)
+
+
+class ZoningError(Exception):
+    """An uploaded map raises questions, which the town's zone form asks."""
+
+
+def check_upload(path: Path, dataset: Dataset) -> None:
+    """Raise ZoningError unless the file is one layer, in the publisher's classes or, for floods, without classes."""
+    try:
+        found = [(each.layer, each.properties) for each in _iter_features(path)]
+    except projections.UnknownProjectionError as error:
+        raise ZoningError from error
+    rows = [row for _layer, row in found]
+    if dataset == Dataset.PLANS:
+        is_known = all("suptype" in row for row in rows)
+    else:
+        is_known = all("other" not in _list_keys(row) for row in rows) or not engine.list_class_columns(rows)
+    is_zoning = any(engine.ZONING_COLUMNS.intersection(row) for row in rows)
+    if is_zoning or not is_known or len({layer for layer, _row in found}) > 1:
+        raise ZoningError
 
 
 def iter_zones(paths: Sequence[Path], communes: Communes) -> Iterator[tuple[Territory, Found]]:
@@ -82,7 +101,8 @@ def _cut(
 ) -> Iterator[tuple[Territory, str, Any]]:
     """Unite, within each commune, the shapes that share a key."""
     parts: defaultdict[tuple[Territory, str], list[Any]] = defaultdict(list)
-    for properties, shape in (each for path in paths for each in _iter_shapes(path)):
+    for _layer, properties, outline in (each for path in paths for each in _iter_features(path)):
+        shape = outline if outline.is_valid else engine.unite([outline])
         for commune in (commune for commune, area in communes.areas.items() if area.intersects(shape)):
             inside = shapely.clip_by_rect(shape, *communes.areas[commune].bounds)
             for key in list_keys(properties):
@@ -101,17 +121,13 @@ def _list_plan_names(properties: Mapping[str, Any]) -> Sequence[str]:
     return (text.clean_line(repair_accents(str(name))),)
 
 
-def _iter_shapes(path: Path) -> Iterator[tuple[Mapping[str, Any], Any]]:
-    for feature in geojson.read_features(path):
-        is_withdrawn = bool(feature["properties"].get("datsortie"))
-        if is_withdrawn or not feature["geometry"]:
-            continue
-        if (shape := geojson.parse_shape(feature["geometry"])) is None:
-            raise TranslatableError(geojson.NOT_GEOJSON)
-        if not (area := engine.unite([shape])).is_empty:
-            if not WORLD.contains(area):
-                raise TranslatableError(engine.PROJECTED)
-            yield feature["properties"], area
+def _iter_features(path: Path) -> Iterator[layers.Feature]:
+    """Skip the withdrawn ones. A Shapefile's columns are often in capitals."""
+    with path.open("rb") as file:
+        for feature in isolation.MAP_DATA.stream(layers.iter_areas, file):
+            properties = {name.lower(): value for name, value in feature.properties.items()}
+            if not properties.get("datsortie"):
+                yield feature._replace(properties=properties)
 
 
 def _list_keys(properties: Mapping[str, Any]) -> Sequence[str]:
@@ -121,7 +137,7 @@ def _list_keys(properties: Mapping[str, Any]) -> Sequence[str]:
         return (with_cause,)
     if scenario in ZONES:
         return (scenario,)
-    return WALLOON_CLASSES.get(str(properties.get("CLASSEMENT", "")).removesuffix(".0")[-2:], ("other",))
+    return WALLOON_CLASSES.get(str(properties.get("classement", "")).removesuffix(".0")[-2:], ("other",))
 
 
 def _describe(key: str, kind: FindingKind, facts: Facts, source: str, zone: Any) -> Found:
