@@ -102,7 +102,7 @@ def _classify(features: Sequence[layers.Feature], columns: Sequence[str]) -> dic
     classes = defaultdict(list)
     for each in features:
         cells = [f"{name} = {each.properties[name]}" for name in columns if each.properties.get(name)]
-        classes[" · ".join([each.layer, *cells] if has_layers else cells)].append(each.shape)
+        classes[" · ".join([*cells, each.layer] if has_layers else cells)].append(each.shape)
     return classes
 
 

@@ -76,7 +76,6 @@ class LayerForm(NamedZoneForm):
     system = forms.ChoiceField(
         label=gettext_lazy("Map projection"),
         choices=[("", "—"), *((code, f"{name} ({code})") for code, name in projections.SYSTEMS.items())],
-        required=False,
     )
     is_split = forms.BooleanField(label=gettext_lazy("One zone for each class, not for each hazard"), required=False)
 
@@ -106,6 +105,7 @@ class LayerForm(NamedZoneForm):
         return str(FAR) if _is_far(self.territory, self.survey.box) else ""
 
     def _add_fields(self, hazard: str) -> None:
+        self.fields["system"].required = self.asks_system
         self.fields["columns"] = forms.Field(
             label=_("Columns that define the classes"),
             required=False,
