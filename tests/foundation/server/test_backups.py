@@ -50,6 +50,8 @@ def test_a_restore_returns_the_backed_up_data_and_drops_later_data(tmp_path: Pat
     add_places("A", "B")
     User.objects.create_user("ana@example.org", name="Ana")
     Territory.objects.update(is_open=True)
+    for place in Territory.objects.all():
+        place.outward.create(outside=place, distance=0)
     manifest = dump.create_backup(target=tmp_path / "copy.tar.gz")
     assert (manifest["rows"]["territories_territory"], manifest["engine"]) == (2, connection.vendor)
     assert (tmp_path / "copy.tar.gz").stat().st_mode & 0o077 == 0

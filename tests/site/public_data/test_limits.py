@@ -6,6 +6,8 @@ import zipfile
 
 import pytest
 
+from boucle.foundation.files.engine import geojson
+
 HEADER = b"numero;nom_voie;code_insee;lat;lon\n"
 
 
@@ -52,3 +54,7 @@ def test_it_is_too_large(site, dataset, name, build):
     status, message = site.upload(dataset, name, build())
     assert status == "failed"
     assert "trop" in message
+
+
+def test_json_on_one_long_line_is_an_ordinary_file():
+    assert geojson.load_json(io.BytesIO(b"[" + b" " * 20_000_000 + b"1]")) == [1]

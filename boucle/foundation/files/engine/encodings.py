@@ -9,7 +9,6 @@ import io
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import islice
 from typing import BinaryIO
 
 from boucle.foundation.files.engine.table import UnreadableFileError
@@ -108,29 +107,33 @@ def _detect_legacy(sample: bytes) -> str:
     return max((WINDOWS, *LEGACY_ENCODINGS), key=lambda encoding: share(encoding, COMMON_CHARACTERS))
 
 
-def decode(file: BinaryIO) -> str:
-    """Return the whole text. Lines are joined in batches, because a short line takes many times its length."""
-    lines = decode_lines(file, detect(file).name)
-    return "".join(iter(lambda: "".join(islice(lines, 10_000)), ""))
+def decode(file: BinaryIO, encoding: str = "") -> str:
+    """Return the whole text, which may be one long line, as in JSON. The caller bounds the file's size."""
+    return "".join(_decode_chunks(file, encoding or detect(file).name))
 
 
 def decode_lines(file: BinaryIO, encoding: str) -> Iterator[str]:
     """Yield decoded lines with normalized line endings; the caller closes the file."""
+    rest = ""
+    for text in _decode_chunks(file, encoding):
+        *complete_lines, rest = (rest + text).split("\n")
+        if len(rest) > MAX_LINE_CHARACTERS:
+            raise UnreadableFileError("memory")
+        yield from (line + "\n" for line in complete_lines)
+    if rest:
+        yield rest
+
+
+def _decode_chunks(file: BinaryIO, encoding: str) -> Iterator[str]:
     is_utf8 = encoding.startswith("utf-8")
     byte_decoder = codecs.getincrementaldecoder(encoding)("surrogateescape" if is_utf8 else "replace")
     decoder = io.IncrementalNewlineDecoder(byte_decoder, translate=True)
     file.seek(0)
-    rest = ""
     while True:
         chunk = file.read(CHUNK_BYTES)
         text = str(decoder.decode(chunk, final=not chunk))
         if is_utf8 and not text.isascii() and STRAY_BYTE.search(text):
             text = text.translate(FROM_WINDOWS)
-        *complete_lines, rest = (rest + text).split("\n")
-        if len(rest) > MAX_LINE_CHARACTERS:
-            raise UnreadableFileError("memory")
-        yield from (line + "\n" for line in complete_lines)
+        yield text
         if not chunk:
-            break
-    if rest:
-        yield rest
+            return

@@ -22,7 +22,7 @@ def decode_body(content: bytes, content_type: str = "") -> str:
                 return content.decode(LEGACY_ALIASES.get(name, name) or "utf-8")
             except (UnicodeDecodeError, LookupError):
                 continue
-    return "".join(encodings.decode_lines(io.BytesIO(content), found.name)).removeprefix("\ufeff")
+    return encodings.decode(io.BytesIO(content), found.name).removeprefix("\ufeff")
 
 
 def strip_declaration(text: str) -> str:

@@ -60,7 +60,7 @@ def run(options: dict[str, Any]) -> dict[str, Any]:
 def _read_text(path: str) -> str:
     try:
         with Path(path).open("rb") as file:
-            return "".join(encodings.decode_lines(file, encodings.detect(file).name))
+            return encodings.decode(file)
     except OSError as error:
         message = _("“%(path)s” cannot be read: %(reason)s.")
         raise CommandError(message % {"path": path, "reason": error.strerror}) from None
