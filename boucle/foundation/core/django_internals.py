@@ -12,6 +12,7 @@ from django.contrib.messages.storage.base import BaseStorage
 from django.core.cache.backends.filebased import FileBasedCache
 from django.http import HttpRequest
 from django.middleware.csrf import CsrfViewMiddleware
+from django.template import library
 from django.utils.translation.trans_real import TranslationCatalog
 
 
@@ -140,3 +141,8 @@ class AfterFieldsForm(forms.Form):
     def _clean_fields(self) -> None:
         super()._clean_fields()  # type: ignore[misc]  # absent from the stubs
         self.after_fields()
+
+
+def expose_nested_blocks() -> None:
+    """Django overlooks a `{% block %}` inside a `simple_block_tag`, so that its `{{ block.super }}` is empty."""
+    library.SimpleBlockNode.child_nodelists = ("nodelist",)

@@ -23,12 +23,13 @@ from django.utils.html import conditional_escape, format_html, format_html_join,
 from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import viewer
+from boucle.foundation.core import django_internals, viewer
 from boucle.foundation.core.icons import render_icon
 from boucle.foundation.core.navigation import NavLink
 from boucle.site.access import controls
 
 register = template.Library()
+django_internals.expose_nested_blocks()
 
 TONES = {"danger": "triangle-alert", "warning": "circle-alert", "success": "circle-check", "info": "info"}
 TONES |= {"exercise": "flask-conical"}

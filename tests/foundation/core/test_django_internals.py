@@ -16,6 +16,7 @@ from django.db import connection, connections, models, transaction
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.state import ProjectState
 from django.http import HttpResponse
+from django.template import Context, Template
 from django.utils.translation import trans_real
 
 from boucle.foundation.core import clock, django_internals
@@ -142,3 +143,9 @@ def test_catalogue_loaded_while_the_site_starts_is_merged_too():
         "print(len(trans_real.translation('fr')._catalog._catalogs))"
     )
     assert int(subprocess.check_output([sys.executable, "-c", script])) < 10
+
+
+def test_a_block_inside_a_component_keeps_its_inherited_content() -> None:
+    parent = Template("{% post_form csrf=False %}{% block fields %}nom{% endblock %}{% endpost_form %}")
+    child = Template("{% extends parent %}{% block fields %}{{ block.super }}, rue{% endblock %}")
+    assert "nom, rue" in child.render(Context({"parent": parent}))
