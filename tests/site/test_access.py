@@ -170,6 +170,7 @@ def test_one_page_ends_access_and_hands_over_the_work(town: Town) -> None:
     client, url = signed_in(town.mayor), reverse("site:end_access", args=[leaver.pk])
     page = client.get(url).content.decode()
     assert all(name in page for name in (town.task.title, "Standard", "Portail", "home@example.org"))
+    assert 'name="renews_links"' in page
     assert client.post(url, {"successor": town.observer.pk}).status_code == 422
     client.post(url, {"successor": successor.pk, "leaves_directory": "on", "renews_links": "on"})
     assert list_owners(town) == {successor}
