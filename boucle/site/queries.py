@@ -25,6 +25,8 @@ from boucle.foundation.territories.models import Territory, Within
 
 MAX_POSTAL_CODES = 3
 MAX_RISKS, MAX_RISK_ROWS = 8, 200
+LATEST_COUNT = 3  # how many fiches and how many verified notices the home page shows
+MAX_CONFIRMED = 6
 
 
 @dataclass(frozen=True)

@@ -74,6 +74,7 @@ EMAIL_HEADERS = (  # with those that belong to a person
 COUNCILLOR_NAME = "nom de l elu"
 COUNCILLOR_FIRST_NAME = "prenom de l elu"
 COUNCILLOR_FUNCTION = "libelle de la fonction"
+COUNCILLOR_FUNCTION_START = "date de debut de la fonction"
 COUNCILLOR_COMMUNE = "libelle de la commune"
 COUNCILLOR_COMMUNE_CODE = "code de la commune"
 

@@ -18,7 +18,6 @@ from boucle.during.crisis.verification.notices import queries as notices_queries
 from boucle.foundation.territories.models import Territory, Within
 from boucle.site import queries as site_queries
 from boucle.site.static_copy import engine
-from boucle.site.views.home import LATEST_COUNT, MAX_CONFIRMED
 
 # Every commune shows these lists of its group. The directory's first page is left out: leaflets print its address.
 POOLED = re.compile(r"list/\?.*|(actors|consultations|data|lessons|library|workshops)/.*")
@@ -38,8 +37,8 @@ NEWS_QUERIES: tuple[Callable[[Territory], Sequence[Any]], ...] = (
     banner.list_current_ends,
     sources_queries.list_alerts_in_force,
     list_public_shelters,
-    lambda place: notices_queries.list_latest(place, LATEST_COUNT),
-    lambda place: notices_queries.list_confirmed(place, MAX_CONFIRMED),
+    lambda place: notices_queries.list_latest(place, site_queries.LATEST_COUNT),
+    lambda place: notices_queries.list_confirmed(place, site_queries.MAX_CONFIRMED),
 )
 
 

@@ -26,8 +26,6 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 from boucle.site import queries
 
-LATEST_COUNT = 3  # how many fiches and how many verified notices the home page shows
-MAX_CONFIRMED = 6
 MAX_COMMUNE_CHOICES = 400  # 20 kB of options
 MAX_NEIGHBOURING_CRISES = 10
 MAX_NOTEBOOKS = 6
@@ -97,7 +95,7 @@ def _build_directory_context(group: Territory, chosen: Situation | None) -> dict
         "aid_situation": situation,
         "figures": counts_queries.count_totals(group, situation),
         "themes": [each for each in counts_queries.list_theme_counts(group, situation) if each.count],
-        "latest": listing.number_rows(counts_queries.list_latest(group, situation, limit=LATEST_COUNT)),
+        "latest": listing.number_rows(counts_queries.list_latest(group, situation, limit=queries.LATEST_COUNT)),
     }
 
 
@@ -123,8 +121,8 @@ def _is_crisis(situation: Situation) -> bool:
 
 def _build_resident_context(place: Territory, group: Territory, situation: Situation | None) -> dict[str, Any]:
     """Return what an exercise's page leaves out: news, shelters, a help phone and, outside a crisis, the risks."""
-    notices = notices_queries.list_latest(place, LATEST_COUNT)
-    confirmed = notices_queries.list_confirmed(place, MAX_CONFIRMED) if notices else []
+    notices = notices_queries.list_latest(place, queries.LATEST_COUNT)
+    confirmed = notices_queries.list_confirmed(place, queries.MAX_CONFIRMED) if notices else []
     risks = [] if situation else queries.list_risks(place)
     return {
         "notices": [each for each in notices if each not in confirmed],

@@ -114,3 +114,10 @@ def test_a_councillor_of_another_commune_is_pointed_out(upload):
     header = "Code de la commune;Libellé de la commune;Nom de l'élu;Prénom de l'élu;Libellé de la fonction"
     rows = upload(header, "01269;Nantua;VASSEUR;Odile;Maire", "01034;Belley;FORT;Marc;Maire", content="directory")
     assert ["Belley" in row.sentence for row in rows] == [False, True]
+
+
+def test_the_registers_file_of_mayors_needs_no_function(upload):
+    [row] = upload(
+        "Nom de l'élu;Prénom de l'élu;Date de début de la fonction", "VASSEUR;Odile;2026-03-23", content="directory"
+    )
+    assert "Maire" in str(row)

@@ -177,3 +177,9 @@ def test_a_moved_zone_a_closed_school_and_the_new_number_of_a_named_contact_are_
     fetched.save()
     contact = Stake.objects.get(name=NURSERY).contact
     assert (contact.name, contact.phone) == ("Odile Ferrand", "04 65 71 00 21") and not fetched.lines()
+
+
+def test_a_suggestion_goes_to_the_record_that_is_most_like_it(fetched):
+    for name in ("Maternelle Macé", NURSERY):
+        Stake.objects.create(town=fetched.place, variety="school", name=name)
+    assert fetched.lines()[NURSERY].suggestion.record.name == NURSERY

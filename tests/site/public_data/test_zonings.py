@@ -129,3 +129,20 @@ def test_public_data_hands_a_zoning_to_the_zone_form(site, dataset, kind):
 def test_public_data_reads_its_own_layers_as_shapefiles(site, dataset, row):
     assert site.upload(dataset, "a.zip", layers.zipped([([square()], row)]))[0] == "done"
     assert Finding.objects.get().facts["hectares"] == pytest.approx(16, abs=0.2)
+
+
+def test_a_layer_sent_again_stays_public(site):
+    for is_public in ("on", ""):
+        answer(site, send(site, layers.zipped(COLOURS)), {"ZONE": "flood"}, is_public=is_public)
+    assert HazardZone.objects.get().is_public
+
+
+def test_another_towns_layer_is_refused(site):
+    assert "loin du territoire" in send(site, layers.zipped([([square(X + 40_000)], {"ID": "1"})])).text
+
+
+def test_a_second_flood_file_adds_to_the_first(site):
+    for x in (X, X + 600, X):
+        site.upload("floods", "a.zip", layers.zipped([([square(x)], {"SCENARIO": "02Moy"})]))
+        site.save()
+    assert list_zones() == [("Zone inondable (crue moyenne)", "flood", 2)]

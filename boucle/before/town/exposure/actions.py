@@ -21,12 +21,12 @@ FILE_SECONDS = 7 * 24 * 60 * 60
 def save_zone(
     *, town: Territory, user: User, name: str, hazard: str, geometry: dict[str, Any], is_public: bool, source: str = ""
 ) -> HazardZone:
-    """Add a hazard zone. If an identical zone exists, only update its visibility."""
+    """Add a hazard zone. Adding it again may publish it, but never hides it."""
     accounts_rules.check_coordinate(user, town.pk)
     fields: dict[str, Any] = {"town": town, "name": name, "hazard": hazard}
     same = [zone for zone in HazardZone.objects.filter(**fields) if zone.geometry == geometry]
     zone = same[0] if same else HazardZone(**fields, geometry=geometry, source=source)
-    zone.is_public = is_public
+    zone.is_public |= is_public
     zone.save()
     bump_revisions(territory_ids=[town.pk])
     return zone

@@ -21,9 +21,11 @@ from boucle.foundation.core.languages import site_language
 from boucle.foundation.files.engine import projections
 from boucle.foundation.situations.enums import Hazard
 from boucle.foundation.territories.engine import outlines
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 MAX_DISTANCE_METRES = 100_000  # beyond the territory's own radius
+MAX_COMMUNE_DISTANCE_METRES = 15_000
 MAX_NAME_LENGTH = 120
 FAR = gettext_lazy("This zone is far from the territory. Check its projection, and that longitude comes first.")
 
@@ -166,4 +168,5 @@ def _is_far(territory: Territory, box: tiles.Box) -> bool:
     if lat is None or lon is None:
         return False
     nearest = min(max(lat, box.south), box.north), min(max(lon, box.west), box.east)
-    return tiles.distance_metres(lat, lon, *nearest) > MAX_DISTANCE_METRES + 2 * (territory.radius or 0)
+    margin = MAX_COMMUNE_DISTANCE_METRES if territory.level == Level.COMMUNE else MAX_DISTANCE_METRES
+    return tiles.distance_metres(lat, lon, *nearest) > margin + 2 * (territory.radius or 0)

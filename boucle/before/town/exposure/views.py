@@ -58,7 +58,7 @@ def zone_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         form,
         save=lambda data: actions.save_zone(town=town, user=request.user, **data),
         success=_("Your changes are saved."),
-        next_url=reverse("town:zones", args=[slug]),
+        next_url=reverse("town:zones", args=[slug]) + "#",  # or the browser would keep the form's anchor
         template="town/zones.html",
         get_context=get_context,
     )

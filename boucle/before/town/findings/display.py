@@ -16,6 +16,7 @@ from boucle.before.town.findings import engine, queries
 from boucle.before.town.findings.engine import Facts
 from boucle.before.town.findings.queries import State, Suggestion
 from boucle.before.town.models import Finding
+from boucle.commons.maps.queries.drawing import format_letter
 from boucle.foundation.core import formatting
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.situations.enums import Hazard
@@ -126,7 +127,7 @@ def build_lines(town: Territory, suggestions: Sequence[Suggestion]) -> list[Line
         mark = ""
         is_drawn = each.state != State.ASIDE and each.kind not in engine.SERVICES
         if is_drawn and each.kind in engine.ZONES:
-            mark = chr(ord("A") + zones)
+            mark = format_letter(zones)
             zones = zones + 1
         elif is_drawn and "point" in facts:
             places += 1

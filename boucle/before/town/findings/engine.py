@@ -139,13 +139,13 @@ def _list_keys(thing: Thing, *, reach: int) -> list[object]:
 def find_closest(thing: Thing, candidates: Iterable[tuple[int, Thing]]) -> int | None:
     """Return the number of the alike candidate that shares the most words, or else of the nearest."""
     alike = [(number, each) for number, each in candidates if are_alike(thing, each)]
+    return min(alike, key=lambda each: rank_pair(thing, each[1]))[0] if alike else None
 
-    def rank(candidate: tuple[int, Thing]) -> tuple[bool, int, float]:
-        other = candidate[1]
-        is_sure = bool(thing.owner and other.owner) or bool(thing.reference and other.reference)
-        return not is_sure, -len(thing.words & other.words), measure(thing.facts, other.facts) or 0
 
-    return min(alike, key=rank)[0] if alike else None
+def rank_pair(one: Thing, other: Thing) -> tuple[bool, int, float]:
+    """The likeliest pair has the lowest rank."""
+    is_sure = bool(one.owner and other.owner) or bool(one.reference and other.reference)
+    return not is_sure, -len(one.words & other.words), measure(one.facts, other.facts) or 0
 
 
 def group(things: Sequence[Thing]) -> list[list[int]]:

@@ -157,22 +157,24 @@ def _build_line(findings: list[Finding]) -> Suggestion | None:
 
 
 def _find_twins(town: Territory, lines: Sequence[Suggestion], linked: set[Target | None]) -> None:
-    """Give each typed record the new line that is most like it. That line then only fills the record's blanks."""
-    free = {number: Thing(STAKE_TYPES.get(line.kind, line.kind), line.facts) for number, line in enumerate(lines)}
+    """Pair typed records with new lines, the most alike first. A line then only fills the record's blanks."""
+    things = {number: Thing(STAKE_TYPES.get(line.kind, line.kind), line.facts) for number, line in enumerate(lines)}
     index = engine.Index()
-    for position, thing in free.items():
+    for position, thing in things.items():
         index.add(position, thing)
+    pairs = []
     for record, family in _iter_records(town) if lines else ():
-        facts = read_facts(record, {})
-        typed = Thing(family, facts)
-        candidates = ((each, free[each]) for each in index.find(typed) if each in free)
-        number = None if record in linked else engine.find_closest(typed, candidates)
-        if number is not None:
-            line = lines[number]
-            line.state = State.TWIN
-            line.record = record
-            line.changes = [name for name in line.facts if name in _list_writable(record, {}) and name not in facts]
-            del free[number]
+        typed = Thing(family, read_facts(record, {}))
+        pairs += [(record, typed, each) for each in index.find(typed) if engine.are_alike(typed, things[each])]
+    taken = set(linked)
+    for record, typed, number in sorted(pairs, key=lambda pair: engine.rank_pair(pair[1], things[pair[2]])):
+        line = lines[number]
+        if record in taken or line.record:
+            continue
+        taken.add(record)
+        line.state = State.TWIN
+        line.record = record
+        line.changes = [name for name in line.facts if name in _list_writable(record, {}) and name not in typed.facts]
 
 
 def _iter_records(town: Territory) -> Iterator[tuple[Target, str]]:

@@ -1,7 +1,7 @@
 """Match the column headers and cell values of imported files to entry fields and choices."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import takewhile
 
 from boucle.commons.imports import columns as vocabulary
@@ -116,6 +116,13 @@ MATCHERS = {
 # These columns are not fields, but help to find the header row.
 PLACE_HEADERS = {"lat": vocabulary.LATITUDE, "lon": vocabulary.LONGITUDE, "commune": vocabulary.COMMUNE}
 KNOWN_HEADERS = {content: Matcher({**headers, **PLACE_HEADERS}) for content, headers in HEADERS.items()}
+ELECTED = vocabulary.Matcher(
+    {
+        "name": vocabulary.COUNCILLOR_NAME,
+        "function": HEADERS["directory"]["function"],
+        "since": vocabulary.COUNCILLOR_FUNCTION_START,
+    }
+)
 
 
 def guess_column_mapping(columns: Sequence[str], content: str, rows: column_content.Rows = ()) -> dict[str, str]:
@@ -247,3 +254,8 @@ def find_choice(text: str, choices: Mapping[str, Sequence[str]]) -> str:
     """Return the choice whose value or alias matches the text, or "". `choices` maps values to aliases."""
     folded = normalize_header(text)
     return next((value for value, names in choices.items() if folded in map(normalize_header, [value, *names])), "")
+
+
+def is_list_of_mayors(headers: Iterable[str]) -> bool:
+    """The national register's file of mayors dates a function that it does not name."""
+    return set(ELECTED.match(list(headers)).values()) == {"name", "since"}

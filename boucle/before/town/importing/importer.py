@@ -128,5 +128,7 @@ def guess_mapping(sheet: sheets.Sheet, content: str) -> dict[str, str]:
 
 
 def _format_missing_column(type_: EntryType, mapping: Mapping[str, str]) -> str:
+    if type_.model is Person and engine.is_list_of_mayors(mapping):
+        return ""
     message = _("Specify the column containing “%(field)s”: give it that name in the first row, or select it.")
     return "" if type_.key[0] in mapping.values() else message % {"field": type_.labels[type_.key[0]]}

@@ -105,6 +105,8 @@ class RowParser:
             self.columns_by_field.setdefault(columns[column], []).append(column)
         self.is_directory = content == Content.DIRECTORY
         self.is_council = self.is_directory and bool(find_headers(COUNCILLOR_NAME, columns))
+        is_mayor = engine.is_list_of_mayors(columns)
+        self.elected_function = site_gettext("Mayor") if is_mayor else site_gettext("Council member")
         self.has_mixed_phones = self.is_directory and any(
             columns[each] == "contact_phone" for each in find_headers(engine.PHONE_HEADERS, columns)
         )
@@ -148,7 +150,7 @@ class RowParser:
         parsed.deputies = [_pop_deputy(parsed, *names) for names in engine.DEPUTY_FIELDS.items()]
         _normalize_contact(parsed.data)
         if self.is_council and parsed.data.get("contact_name"):  # the register gives most councillors no function
-            parsed.data.setdefault("function", site_gettext("Council member"))
+            parsed.data.setdefault("function", self.elected_function)
         if self.has_mixed_phones:
             _move_service_phone(parsed.data)
         _normalize_on_call(parsed)

@@ -158,7 +158,8 @@ def _load_disasters(delivery: Delivery) -> str:
 def _store(found: Iterable[tuple[Territory, Found]], delivery: Delivery) -> str:
     by_town: defaultdict[Territory, dict[str, Found]] = defaultdict(dict)
     for town, each in found:
-        by_town[town].setdefault(each.key, each)
+        is_part_of_zone = each.geometry and not delivery.is_download
+        by_town[town].setdefault(each.key, floods.add_earlier_area(town, each) if is_part_of_zone else each)
     with transaction.atomic():
         for town, own in by_town.items():
             findings_actions.store_findings(

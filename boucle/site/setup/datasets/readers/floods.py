@@ -4,6 +4,7 @@ import hashlib
 import math
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -13,7 +14,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.before.town.enums import FindingKind
 from boucle.before.town.exposure import engine
 from boucle.before.town.findings.engine import Facts, Found
-from boucle.before.town.models import HazardZone
+from boucle.before.town.models import Finding, HazardZone
 from boucle.foundation.core import isolation, text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_language
@@ -94,6 +95,18 @@ def iter_plans(paths: Sequence[Path], communes: Communes) -> Iterator[tuple[Terr
         key = hashlib.sha256(name.encode()).hexdigest()[:16]
         facts = {"name": fit(HazardZone, "name", name)}
         yield commune, _describe(key, FindingKind.PLAN, facts, publishers.PLANNING, zone)
+
+
+def add_earlier_area(commune: Territory, found: Found) -> Found:
+    """A file may be an extract, so it only adds to a zone that the town has accepted."""
+    accepted = Finding.objects.filter(town=commune, kind=found.kind, key=found.key).exclude(zone=None).first()
+    if accepted is None or accepted.geometry is None or found.geometry is None:
+        return found
+    earlier = shapely.geometry.shape(accepted.geometry)
+    whole = engine.unite([earlier, shapely.geometry.shape(found.geometry)])
+    if math.isclose(whole.area, earlier.area, rel_tol=1e-6):
+        return replace(found, facts=accepted.facts, geometry=accepted.geometry)
+    return _describe(found.key, FindingKind(found.kind), found.facts, found.source, whole)
 
 
 def _cut(

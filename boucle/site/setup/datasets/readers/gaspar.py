@@ -12,7 +12,9 @@ from boucle.site.setup.datasets.readers.communes import Communes
 from boucle.site.setup.datasets.readers.rows import Row, UnexpectedDataError, get_text, iter_checked, repair_accents
 
 # The API's names, then those of the national file, which have changed over the years.
-COMMUNE, RISK_CODE, RISK_LABEL = (risk_import.GASPAR_HEADERS[name] for name in ("commune", "code", "label"))
+COMMUNE, RISK_CODE, RISK_LABEL = (
+    tuple(risk_import.GASPAR_HEADERS[name].split("|")) for name in ("commune", "code", "label")
+)
 DISASTER = ("libelle risque jo", "lib risque jo")
 START = ("date debut evt", "date debut", "dat deb")
 END = ("date fin evt", "date fin", "dat fin")
