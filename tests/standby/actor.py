@@ -221,7 +221,7 @@ class Actor:
         case = self.pick(cases.exclude(address_parts__has_key="is_confirmed"))
         house = reader.read_address(f"7 {self.random.choice(STREETS)}", self.place)
         placing.place_case(case=case, chosen=house, user=self.user)
-        yield "cases.Case", {"name": case.name, "address_parts__house": house.key}
+        yield "cases.Case", {"name": case.name, "address_parts__house": house.key, "continued_as": None}
 
     def end_signal(self, mark):
         signal = self.pick(self.room.signals.filter(ended_at=None, merged_into=None))
