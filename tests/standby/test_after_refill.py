@@ -6,22 +6,30 @@ from datetime import timedelta
 from uuid import uuid4
 
 import pytest
+from django.db import connection
 from django.urls import reverse
 
 from boucle.during.cases.actions.picks import Pick
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
-from boucle.during.crisis.models import Household, Shelter
+from boucle.during.crisis.enums import EntryKind, Origin
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.models import Household, Message, Shelter
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.shelters.actions import register
+from boucle.during.crisis.signals.actions import ingest
 from boucle.foundation.core import clock
+from boucle.foundation.open_items.actions import store
+from boucle.foundation.open_items.models import Item
 from boucle.foundation.server.actions.restores import mark_restored
 from boucle.foundation.server.backups import state
 from boucle.foundation.server.queries import stored_settings
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.standby.journals import changes
-from boucle.standby.journals.actions import reconcile
+from boucle.standby.journals.actions import reconcile, repair
 from boucle.standby.journals.actions.rows import Merge
+from boucle.standby.laptop.actions import exchange
 from boucle.standby.models import RestorePoint
 from boucle.standby.restores import actions
 from tests import scenes
@@ -73,3 +81,25 @@ def test_an_arrival_picked_on_both_sides_counts_once(crew, was_apart, present):
     reconcile.reconcile(merge, on_site.arrived_at if was_apart else on_laptop.arrived_at)
     case.refresh_from_db()
     assert (Shelter.objects.get().occupancy, case.status, case.headcount) == (present, CaseStatus.HELP, 4)
+
+
+@pytest.mark.skipif(connection.vendor != "sqlite", reason="the laptop runs on SQLite")
+def test_a_row_that_the_site_changed_updates_the_laptops_open_items(crew):
+    entries.create_entry(room=crew.room, draft=entries.EntryDraft("Où est le car ?", kind=EntryKind.QUESTION))
+    store.rebuild()
+    assert Item.objects.filter(kind="log_entry").exists()
+    old = changes.load_row(Situation, crew.room.pk)
+    closed = old | {"closed_at": clock.now(), "closed_by_id": crew.mayor.pk}
+    exchange._rebase([changes.format_change(changes.Change(Situation, old, closed))], [], {})
+    assert not Item.objects.filter(kind="log_entry").exists()
+
+
+def test_a_signal_whose_message_moved_is_recounted(crew):
+    texts = ("Le pont bouge", "Un arbre est tombé sur la route de Grimaud")
+    ingest.ingest_messages(room=crew.room, drafts=[ingest.MessageDraft(each, Origin.RESIDENT) for each in texts])
+    moved, other = Message.objects.all()
+    old = changes.load_row(Message, moved.pk)
+    merge = Merge({})
+    merge.apply_all([changes.Change(Message, old, old | {"signal_id": other.signal_id})])
+    repair.repair_derived_data(merge)
+    assert (moved.signal.messages_count, other.signal.messages_count) == (0, 2)

@@ -102,7 +102,9 @@ def _load_affected(merge: Merge, model: Any, sources: dict[Any, str]) -> Iterabl
     loads the signals of the changed messages.
     """
     ids = {change.row[sources[change.model]] for change in merge.applied if change.model in sources}
-    for change in merge.applied:  # the other side may have given the row another parent
+    for change in merge.applied:  # either side may have given the row another parent
+        if change.model in sources and change.old:
+            ids.add(change.old[sources[change.model]])
         if change.model in sources and change.key in merge.contested:
             ids.update(change.model._base_manager.filter(pk=change.pk).values_list(sources[change.model], flat=True))
     return list(model.objects.in_bulk(sorted(ids)).values())

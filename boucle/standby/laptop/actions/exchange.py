@@ -19,6 +19,8 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, ids
+from boucle.foundation.open_items.actions import store as open_items_store
+from boucle.foundation.open_items.registry import get_kinds
 from boucle.foundation.server.actions import sequences
 from boucle.foundation.server.backups import staging
 from boucle.standby.copies import actions as copies_actions
@@ -165,6 +167,17 @@ def _rebase(incoming: list[list[Any]], unsent: list[list[Any]], mapping: dict[st
     repair.repair_derived_data(merge)
     receive.log_merge(merge, is_exchange=True)
     repair.propagate(received)
+    if any(map(_changes_watched_column, received.applied)):
+        open_items_store.rebuild()
+
+
+def _changes_watched_column(change: changes.Change) -> bool:
+    """Overwriting deletes and inserts a row, which escapes the open items' triggers on an update."""
+    if change.old is None or change.new is None:
+        return False
+    watches = (each for kind in get_kinds().values() for each in kind.watches if each.model is change.model)
+    names = {change.model._meta.get_field(name).attname for each in watches for name in each.changing.split()}
+    return any(change.old[name] != change.new[name] for name in names)
 
 
 def _delete_orphans(parents: set[str]) -> None:
