@@ -47,9 +47,9 @@ def tick(page: Page, plan: Plan) -> None:
     page.fill("input[name=login]", liege_basin.COORDINATOR.email)
     page.fill("input[name=password]", seed.PASSWORD)
     page.locator("form:has([name=password]) button").first.click()
-    expect(page.get_by_text("Fait : 2 sur 11.")).to_be_visible()
+    expect(page.get_by_text("Fait : 2 sur 11")).to_be_visible()
     page.get_by_role("button", name=f"C’est fait : {TASK}").click()
-    expect(page.get_by_text("Fait : 3 sur 11.")).to_be_visible()
+    expect(page.get_by_text("Fait : 3 sur 11")).to_be_visible()
     assert Task.objects.get(situation=activation.situation, title=TASK).status == TaskStatus.DONE
 
 
