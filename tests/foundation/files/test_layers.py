@@ -27,6 +27,7 @@ def read(content):
     return list(iter_areas(io.BytesIO(content)))
 
 
+@pytest.mark.slow  # only that tier installs GDAL
 @pytest.mark.skipif(not OGR2OGR and not os.environ.get("CI"), reason="run tests/gdal.sh first")
 @pytest.mark.parametrize("name", ["out.shp.zip", "out.geojson"])
 @pytest.mark.parametrize(("epsg", "lon", "lat"), [(2154, 5.6, 46.15), (31370, 5.69, 50.57), (2975, 55.45, -20.9)])
