@@ -11,7 +11,7 @@ from django.template import Context, Template, engines
 
 from boucle.before.plans import hazards
 from boucle.foundation.core import icons
-from boucle.foundation.lifecycle.views.form_actions import form_page
+from boucle.foundation.core.form_pages import form_page
 from tests.factories import accounts
 from tests.roles import read_main, read_page
 

@@ -15,9 +15,9 @@ from boucle.before.plans.notes import rules as notes_rules
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -119,7 +119,7 @@ def render_section_form(
     hide_discipline_outside_belgium(form, section.plan)
     context = {"form": form, "plan": section.plan, "section": section, "guards_enter": True, **context}
     context.setdefault("cancel_url", queries.build_section_url(section.contribution.reference))
-    return layout.render_page(request, template, context, status=form_actions.get_form_status(form))
+    return layout.render_page(request, template, context, status=form_pages.get_form_status(form))
 
 
 def hide_discipline_outside_belgium(form: Any, plan: Plan) -> None:

@@ -2,8 +2,8 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from functools import cached_property
-from typing import Any
+from functools import cached_property, wraps
+from typing import Any, overload
 
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
@@ -14,7 +14,6 @@ from django.urls import reverse
 from django.utils.decorators import decorator_from_middleware
 from django.utils.functional import SimpleLazyObject
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_safe
 
 from boucle.during.crisis import actions, queries, rules
 from boucle.during.crisis.models import Room, Seat
@@ -23,6 +22,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Access, Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import View
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.form_pages import Renderer
 from boucle.foundation.live import queries as live_queries
@@ -56,8 +56,34 @@ class HtmlGZipMiddleware(GZipMiddleware):
         return super().process_response(request, response) if is_page else response
 
 
-def room_view(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
-    """Decorate a room view to require login, disable caching and gzip the page for slow connections."""
+@overload
+def room_view(view: View, /) -> View: ...
+@overload
+def room_view(*methods: str) -> Callable[[View], View]: ...
+def room_view(*methods: Any) -> Any:
+    """Like `staff_view`, for a page of one crisis. The view receives its `RoomContext` in place of the URL's `number`.
+
+    Without parentheses, as released manuals show it, the view calls `get_room_context` itself.
+    """
+    if callable(methods[0]):
+        return _protect(methods[0])
+
+    def decorate(view: View) -> View:
+        @wraps(view)
+        def enter(request: HttpRequest, number: int, **parameters: Any) -> HttpResponseBase:
+            return view(request, get_room_context(request, number), **parameters)
+
+        return staff_view(*methods)(enter)
+
+    return decorate
+
+
+def staff_view(*methods: str) -> Callable[[View], View]:
+    """Allow only these methods, require login, disable caching and gzip the page. The view checks its own rights."""
+    return lambda view: current_user.require_methods(*methods)(_protect(view))
+
+
+def _protect(view: View) -> View:
     compressed = decorator_from_middleware(HtmlGZipMiddleware)(view)
     return current_user.declare(Access.ROOM, never_cache(login_required(compressed)))
 
@@ -129,8 +155,7 @@ def build_page_context(ctx: RoomContext) -> dict[str, Any]:
     }
 
 
-@require_safe
-@room_view
+@staff_view("GET")
 def room_list(request: HttpRequest) -> HttpResponseBase:
     """List the crises and exercises of the user's territories, of those inside them, and of their group."""
     territories = queries.list_visible_territories(request.user)

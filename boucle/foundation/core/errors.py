@@ -26,3 +26,7 @@ def _restore_error(kind: type[TranslatableError], *args: object) -> Translatable
 
 def gettext_noop(message: str) -> str:
     return message
+
+
+class ThrottledError(NotAllowedError):
+    status = 429

@@ -5,7 +5,6 @@ from collections.abc import Mapping
 from typing import Any
 
 from django import forms
-from django.core.exceptions import NON_FIELD_ERRORS
 from django.http import QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -64,10 +63,6 @@ class GuardedForm(forms.Form):
     @property
     def requires_proof(self) -> bool:
         return self.needs_proof and self.visitor.is_busy
-
-    @property
-    def error_status(self) -> int:
-        return 429 if self.has_error(NON_FIELD_ERRORS, "throttled") else 422
 
     def _check_help_request(self, data: dict[str, Any]) -> None:
         # Ignore errors in the hidden fields, because the user cannot correct them.

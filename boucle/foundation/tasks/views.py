@@ -18,12 +18,11 @@ from django.views.decorators.http import require_http_methods
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import attachments, clock, page_cache, restores
+from boucle.foundation.core import attachments, clock, form_pages, page_cache, restores
 from boucle.foundation.core.shortcuts import clean_next_url, or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
 from boucle.foundation.situations.views import layout
 from boucle.foundation.tasks import actions, events, queries, rules
@@ -92,7 +91,7 @@ def update_task(request: MemberRequest, uid: UUID) -> HttpResponseBase:
     except rules.TaskChangedError as error:
         messages.error(request, str(error))
         response = _render_task(request, task, form)
-        response.status_code = form_actions.STATUS_CONFLICT
+        response.status_code = form_pages.STATUS_CONFLICT
         return response
     except NotAllowedError as error:
         if live_views.is_background_write(request):
@@ -110,7 +109,7 @@ def upload_evidence(request: MemberRequest, uid: UUID) -> HttpResponseBase:
     def attach() -> None:
         actions.attach_evidence(task=task, by=user, files=attachments.clean_uploads(request.FILES.getlist("files")))
 
-    form_actions.run_with_message(request, _("Your changes are saved."), attach)
+    form_pages.run_with_message(request, _("Your changes are saved."), attach)
     return redirect("tasks:task", uid)
 
 
@@ -218,7 +217,7 @@ def _render_task(request: HttpRequest, task: Task, rejected_form: Any = None) ->
         return render(request, "tasks/task.html", context)
     key = FORM_CONTEXT_KEYS[type(rejected_form)]
     return render(
-        request, "tasks/task.html", {**context, key: rejected_form, "rejected": key}, status=form_actions.STATUS_INVALID
+        request, "tasks/task.html", {**context, key: rejected_form, "rejected": key}, status=form_pages.STATUS_INVALID
     )
 
 

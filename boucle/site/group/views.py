@@ -9,8 +9,8 @@ from boucle.before.plans import queries as plans_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.form_pages import run_with_message
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views.form_actions import run_with_message
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import GroupAccess, Level

@@ -17,7 +17,7 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import View
-from boucle.foundation.core import clock, tokens
+from boucle.foundation.core import clock, form_pages, tokens
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.documents.engine import render_qr_svg
 from boucle.foundation.server.actions.settings import save_settings
@@ -167,12 +167,15 @@ def _sign_in(request: HttpRequest, member: User) -> HttpResponse:
 def sms_settings(request: HttpRequest) -> HttpResponse:
     """On the laptop: set its own SMS gateway."""
     form = SmsForm(request.POST or None)
-    if not form.is_valid():
-        return render(request, "standby/laptop_sms.html", {"form": form}, status=422 if form.errors else 200)
-    save_settings(values=form.get_values())
-    messages.success(request, _("The settings are saved."))
-    _connect_gateway(request)
-    return redirect("standby:laptop")
+
+    def save(_data: dict[str, Any]) -> None:
+        save_settings(values=form.get_values())
+        messages.success(request, _("The settings are saved."))
+        _connect_gateway(request)
+
+    return form_pages.form_page(
+        request, form, save=save, next_url=reverse("standby:laptop"), template="standby/laptop_sms.html"
+    )
 
 
 def _connect_gateway(request: HttpRequest) -> None:

@@ -9,7 +9,7 @@ from django.urls import path
 
 from boucle.foundation.accounts.enums import Access
 from boucle.foundation.accounts.views.current_user import declare
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_pages
 from boucle.foundation.guard import actions, rules, views
 from boucle.foundation.guard.forms import GuardedForm, HelpRequestForm
 from tests.factories import accounts
@@ -49,7 +49,7 @@ def test_what_looks_like_spam_is_accepted_for_review_without_a_proof(data: dict[
 
 def test_the_hard_limit_gives_the_emergency_number() -> None:
     form = HelpRequestForm({}, visitor=rules.Visitor("", rules.MAX_HELP_REQUESTS))
-    assert ("112" in form.non_field_errors()[0], form.error_status) == (True, 429)
+    assert ("112" in form.non_field_errors()[0], form_pages.get_form_status(form)) == (True, 429)
 
 
 @pytest.mark.urls(__name__)

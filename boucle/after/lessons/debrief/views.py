@@ -1,13 +1,12 @@
 """Views to write and publish a crisis's debrief, create lessons from it, and download the after-action report."""
 
+from functools import partial
 from typing import Any
 
-from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.after.lessons.debrief import actions, emergencies, people, queries, report, shortfalls
 from boucle.before.plans.activation.actions import debriefs
@@ -20,14 +19,13 @@ from boucle.during.crisis.models import SituationReport
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.reports import privacy
 from boucle.during.crisis.signals import privacy as signals_privacy
-from boucle.during.crisis.views import RoomContext, build_room_renderer, get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, build_room_renderer, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import FlagField, LineField, TextField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.documents.responses import send_document
-from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.models import Situation
 
 MAX_SHORTFALLS = 6
@@ -44,25 +42,23 @@ class ProposalForm(ButtonForm):
     to_plan = FlagField()
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def debrief_detail(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Show or save a crisis's debrief, with its statistics, its lessons and its after-action report."""
-    ctx = get_room_context(request, number)
     situation = ctx.room.situation
     debrief = queries.find_debrief(ctx.room.situation)
     activation = Activation.objects.filter(situation=situation).select_related("scenario__plan", "situation").first()
     missed = shortfalls.list_shortfalls(ctx.room)
     initial = _build_initial(situation, missed)
-    form = DebriefForm(form_actions.get_post_data(request), debrief=debrief, initial=initial)
+    form = DebriefForm(form_pages.get_post_data(request), debrief=debrief, initial=initial)
     if request.method == "POST":
         accounts_rules.check_coordinate(ctx.user, situation.territory_id)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: actions.save_debrief(situation=situation, user=ctx.user, **data),
         success=_("Debrief saved."),
-        next_url=reverse("crisis:debrief", args=[number]),
+        next_url=reverse("crisis:debrief", args=[ctx.room.pk]),
         template="lessons/debrief/debrief.html",
         renderer=build_room_renderer(ctx),
         get_context=lambda: {
@@ -112,19 +108,17 @@ def _build_initial(situation: Situation, missed: list[shortfalls.Shortfall]) -> 
     return {"expected": "\n".join([line for line in lines if line in planned][:MAX_SHORTFALLS])}
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def publish_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def publish_debrief(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Preview the public debrief, then publish or withdraw it."""
-    ctx = get_room_context(request, number)
     accounts_rules.check_coordinate(ctx.user, ctx.room.situation.territory_id)
     debrief = or_404(queries.find_debrief(ctx.room.situation))
     data = PublicationForm.parse(request)
     if data["withdraw"]:
         debriefs.set_debrief_public(activation=debrief.activation, user=ctx.user, is_open=False)
-        return redirect("crisis:debrief", number)
+        return redirect("crisis:debrief", ctx.room.pk)
     if request.method == "POST":
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request,
             _("The debrief is public."),
             lambda: actions.publish_debrief(room=ctx.room, user=ctx.user, seen=data["seen"]),
@@ -148,26 +142,19 @@ def _build_lesson_context(situation: Situation, debrief: Debrief | None) -> dict
     return {"lessons": lessons, "proposals": [each for each in proposals if each.key not in used]}
 
 
-@require_POST
-@room_view
-def create_lesson(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("POST")
+def create_lesson(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Turn one line of a debrief into a lesson, and with `to_plan` go on to change the plan."""
-    ctx = get_room_context(request, number)
     data = ProposalForm.parse(request)
-    try:
-        lesson = actions.create_lesson(situation=ctx.room.situation, user=ctx.user, key=data["proposal"])
-    except NotAllowedError as error:
-        messages.error(request, str(error))
-    else:
-        if data["to_plan"]:
-            return redirect("lessons:plan", lesson.contribution.reference)
-        messages.success(request, _("Your changes are saved."))
-    return redirect(f"{reverse('crisis:debrief', args=[number])}#lessons")
+    create = partial(actions.create_lesson, situation=ctx.room.situation, user=ctx.user, key=data["proposal"])
+    saved = form_pages.run_with_message(request, "" if data["to_plan"] else _("Your changes are saved."), create)
+    if saved and data["to_plan"]:
+        return redirect("lessons:plan", saved.result.contribution.reference)
+    return redirect(reverse("crisis:debrief", args=[ctx.room.pk], fragment="lessons"))
 
 
-@require_safe
-@room_view
-def download_report(request: HttpRequest, number: int, extension: str) -> HttpResponseBase:
+@room_view("GET")
+def download_report(request: HttpRequest, ctx: RoomContext, extension: str) -> HttpResponseBase:
     """Download a crisis's after-action report as PDF, docx or ODT."""
-    room = get_room_context(request, number).room
+    room = ctx.room
     return send_document(report.build_report(room), room.situation.slug, extension)

@@ -15,14 +15,13 @@ from boucle.after.lessons.testimonies import actions, emails
 from boucle.after.lessons.testimonies.forms import CorrectTestimonyForm, SubmitTestimonyForm
 from boucle.after.lessons.views import base
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
@@ -64,7 +63,7 @@ class TestimonyPages(ContributionPages):
         contribution = own.contribution
         last = queries.get_version(contribution)
         places = get_place_names(contribution.territory)
-        return CorrectTestimonyForm(form_actions.get_post_data(request), testimony=own, seen=last, places=places)
+        return CorrectTestimonyForm(form_pages.get_post_data(request), testimony=own, seen=last, places=places)
 
     def save_form(self, own: Testimony, form: CorrectTestimonyForm, by: lifecycle_rules.Principal) -> None:
         actions.correct_testimony(testimony=own, by=by, **form.get_correction_fields())
@@ -111,7 +110,7 @@ def create_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
         "event": next((situation.pk for situation in events if situation.slug == request.GET.get("event")), None)
     }
     options: dict[str, Any] = {"events": events, "places": get_place_names(place), "initial": initial}
-    form = SubmitTestimonyForm(form_actions.get_post_data(request), visitor=visitor, **options)
+    form = SubmitTestimonyForm(form_pages.get_post_data(request), visitor=visitor, **options)
 
     def submit() -> ProposalResult:
         return actions.submit_testimony(

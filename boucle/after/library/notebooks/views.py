@@ -18,9 +18,9 @@ from boucle.during.initiatives.enums import PARENTS
 from boucle.during.initiatives.views.leaflet import build_leaflet_response
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
@@ -98,7 +98,7 @@ def create_notebook(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a notebook, which only its editors can see until they publish it."""
     place = layout.enter_territory(request, slug)
     accounts_rules.check_coordinate(request.user, place.pk)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.NewNotebookForm,
         save=lambda data: actions.create_notebook(territory=place, user=request.user, **data),
@@ -147,7 +147,7 @@ def edit_notebook(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Edit a notebook's title, introduction and entries."""
     notebook = _get_editable_notebook(request, slug)
     search = forms.SearchForm(request.GET or None)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.NotebookForm,
         form_options={"instance": notebook},
@@ -171,7 +171,7 @@ def _entry_page(
     options = {"notebook": notebook, "initial": initial}
     if form is forms.SheetForm:
         page["submit_label"] = _("Publish this sheet")
-    return form_actions.form_page(
+    return form_pages.form_page(
         request, form, form_options=options, next_url=back, cancel_url=back, lede=notebook.title, **page
     )
 

@@ -1,5 +1,6 @@
 """Views to export articles as citations and to import bibliography files."""
 
+from functools import partial
 from typing import Any
 
 from django import forms
@@ -20,8 +21,7 @@ from boucle.commons.search.lists import pagination, parser
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import downloads, isolation, page_cache
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import downloads, form_pages, isolation, page_cache
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
@@ -98,15 +98,15 @@ def import_references(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Import references from a BibTeX, RIS or CSL-JSON file, and report each one's outcome."""
     place = layout.enter_territory(request, slug)
     accounts_rules.check_coordinate(request.user, place.pk)
-    form = ReferencesForm(form_actions.get_post_data(request), request.FILES or None)
-    if not form.is_valid():
-        context = {"form": form, "place": place}
-        return layout.render_page(
-            request, "library/imports/references.html", context, status=form_actions.get_form_status(form)
-        )
-    assert isinstance(request.user, User)
-    report = _run_import(place, request.user, *form.cleaned_data["references"])
-    return layout.render_page(request, "library/imports/references_result.html", {"place": place, **report})
+    return form_pages.form_page(
+        request,
+        ReferencesForm,
+        save=lambda data: {"place": place, **_run_import(place, request.user, *data["references"])},
+        next_url=partial(layout.render_page, request, "library/imports/references_result.html"),
+        template="library/imports/references.html",
+        renderer=layout.render_page,
+        place=place,
+    )
 
 
 def _run_import(

@@ -17,11 +17,10 @@ from boucle.after.library.reports import queries
 from boucle.after.library.reports.actions import drafts, publish
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import text
+from boucle.foundation.core import form_pages, text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 MAX_FILE_BYTES = 1024 * 1024  # about three hundred pages
@@ -132,7 +131,7 @@ def import_report(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Upload a report and parse it into a draft, publishing nothing."""
     place = layout.enter_territory(request, slug)
     accounts_rules.check_coordinate(request.user, place.pk)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         ReportForm,
         save=lambda data: drafts.create_draft(
@@ -164,7 +163,7 @@ def review_draft(request: MemberRequest, key: str) -> HttpResponseBase:
         return layout.render_page(request, name, _build_draft_context(draft))
     if draft.is_live:
         return redirect("library:session", draft.key)
-    form = DraftForm(form_actions.get_post_data(request), draft=draft)
+    form = DraftForm(form_pages.get_post_data(request), draft=draft)
     publishes = "publish" in request.POST
 
     def save(data: dict[str, Any]) -> None:
@@ -181,7 +180,7 @@ def review_draft(request: MemberRequest, key: str) -> HttpResponseBase:
             "remaining": report_articles.list_remaining_names(draft.found, publish.plan_draft(draft).articles),
         }
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=save,
@@ -212,6 +211,6 @@ def discard_draft(request: MemberRequest, key: str) -> HttpResponseBase:
     """Delete a draft; articles already published stay."""
     draft = get_draft_or_404(request, key)
     message = _("The draft has been deleted, with the names it contained.")
-    if form_actions.run_with_message(request, message, lambda: drafts.discard_draft(draft=draft, user=request.user)):
+    if form_pages.run_with_message(request, message, lambda: drafts.discard_draft(draft=draft, user=request.user)):
         return redirect("library:list", draft.territory.slug)
     return redirect("library:draft", draft.key)

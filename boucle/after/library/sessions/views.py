@@ -22,8 +22,8 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.actors.queries import lookups as actors_lookups
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.together.directory.views.base import enter_coordinated_territory
 
@@ -44,7 +44,7 @@ def session_list(request: MemberRequest, slug: str) -> HttpResponse:
 def create_session(request: MemberRequest, slug: str) -> HttpResponse:
     """Prepare a session, which stays private until it is published."""
     place = enter_coordinated_territory(request, slug)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.NewSessionForm,
         save=lambda data: actions.create_session(territory=place, user=request.user, **data),
@@ -61,7 +61,7 @@ def run_session(request: MemberRequest, key: str) -> HttpResponse:
     if draft.stage != DraftStage.CHECKING and request.method != "POST":  # a late note gets an error, and is not lost
         return redirect("library:draft", draft.key)
     session = queries.get_session(draft)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.NoteForm,
         form_options={
@@ -125,7 +125,7 @@ def edit_note(request: MemberRequest, key: str, row: str) -> HttpResponse:
 def remove_row(request: MemberRequest, key: str, row: str) -> HttpResponse:
     """Remove a speaker or a note from a session."""
     draft = _get_live_draft(request, key)
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, _("Removed from the session."), lambda: actions.remove_row(draft=draft, user=request.user, key=row)
     )
     return redirect(_get_url(draft))
@@ -174,7 +174,7 @@ def link_profiles(request: MemberRequest, reference: str) -> HttpResponse:
     if session.type != ArticleType.SESSION:
         raise Http404
     back = reverse("library:sheet", args=[session.contribution.reference])
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.ProfilesForm,
         form_options={"session": session},
@@ -228,6 +228,6 @@ def _serve_form(
         "template": "library/sessions/form.html",
         **options,
     }
-    return form_actions.form_page(
+    return form_pages.form_page(
         request, form, save=lambda data: action(draft=draft, user=request.user, **data), draft=draft, **options
     )

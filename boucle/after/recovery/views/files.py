@@ -25,10 +25,9 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, params, text
-from boucle.foundation.core.form_pages import form_page, get_post_data
+from boucle.foundation.core.form_pages import form_page, get_post_data, run_with_message
 from boucle.foundation.core.person_names import Name
 from boucle.foundation.documents.responses import send_document
-from boucle.foundation.lifecycle.views.form_actions import run_with_message
 
 TAB_LABELS = {
     "rehouse": pgettext_lazy("files", "To rehouse"),

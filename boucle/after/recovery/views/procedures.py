@@ -20,10 +20,9 @@ from boucle.before.plans.models import Activation
 from boucle.foundation.accounts.rules import can_coordinate
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, formatting, params
-from boucle.foundation.core.form_pages import form_page
+from boucle.foundation.core.form_pages import form_page, run_with_message
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.documents.responses import send_document
-from boucle.foundation.lifecycle.views.form_actions import run_with_message
 from boucle.foundation.messages.models import get_delivery_state
 from boucle.foundation.situations.models import Situation
 

@@ -1,5 +1,6 @@
 """Views to submit, track, read and answer challenges (public objections to a number in an inventory)."""
 
+from functools import partial
 from typing import Any
 
 from django import forms
@@ -20,15 +21,13 @@ from boucle.before.dominos.models.challenge import Resolution
 from boucle.before.dominos.models.provenance import SERVICE_FIGURES, Figure
 from boucle.before.dominos.queries import figures
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 STATUS_INVALID, STATUS_THROTTLED = 422, 429
@@ -124,25 +123,27 @@ def create_challenge(request: HttpRequest, slug: str, code: str) -> HttpResponse
     service.inventory = inventory
     row, figure = _get_figure_or_404(request, service)
     visitor = guard_rules.get_visitor(request)
-    form = ChallengeForm(form_actions.get_post_data(request), figure=figure, visitor=visitor)
+    form = ChallengeForm(form_pages.get_post_data(request), figure=figure, visitor=visitor)
     shown = next(each for each in figures.list_figures(row, row.provenances.order_by("pk")) if each.figure == figure)
     context = {"inventory": inventory, "service": service, "row": row, "form": form, "sourced": shown}
     if request.method == "POST":
         guard_actions.record_submission(network=visitor.network)
-    status = STATUS_THROTTLED if visitor.is_blocked else STATUS_INVALID
-    if form.is_valid():
-        cleaned = form.cleaned_data
-        content = {"text": cleaned["text"], "value": cleaned["value"], "source": cleaned["source"]}
-        try:
-            proposed = actions.submit_challenge(row=row, figure=figure, form_key=cleaned["key"], **content)
-        except NotAllowedError as error:
-            form.add_error(None, str(error))
-        else:
-            follow_url = reverse("dominos:follow_challenge", args=[proposed.secret]) if proposed.secret else ""
-            context |= {"contribution": proposed.contribution, "follow_url": follow_url}
-            return page_cache.mark_private(render(request, "dominos/contested.html", context))
-    context["must_prove"] = visitor.is_busy
-    response = render(request, "dominos/contest.html", context, status=status if form.is_bound else 200)
+
+    def submit(data: dict[str, Any]) -> dict[str, Any]:
+        content = {name: data[name] for name in ("text", "value", "source")}
+        proposed = actions.submit_challenge(row=row, figure=figure, form_key=data["key"], **content)
+        follow_url = reverse("dominos:follow_challenge", args=[proposed.secret]) if proposed.secret else ""
+        return context | {"contribution": proposed.contribution, "follow_url": follow_url}
+
+    response = form_pages.form_page(
+        request,
+        form,
+        save=submit,
+        next_url=partial(render, request, "dominos/contested.html"),
+        template="dominos/contest.html",
+        get_context=lambda: context,
+        must_prove=visitor.is_busy,
+    )
     return page_cache.mark_private(response)
 
 
@@ -235,7 +236,7 @@ def answer_challenge(request: MemberRequest, slug: str, reference: str) -> HttpR
     challenge = _find_challenge(reference)
     if challenge is None or challenge.service.inventory_id != inventory.pk:
         raise Http404
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         AnswerForm,
         save=lambda data: actions.answer_challenge(challenge=challenge, user=user, resolution=data.pop("fate"), **data),

@@ -28,10 +28,10 @@ from boucle.commons.imports.importer import ListReader
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.errors import NotAllowedError, gettext_noop
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views import form_actions
 
 UPLOAD_TTL_SECONDS = 60 * 60
 MAX_DOUBTS_SHOWN = 400
@@ -81,17 +81,23 @@ def _get_cache_key(inventory: Inventory, user: User, token: str) -> str:
 def upload_files(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Upload service, dependency and schedule files for preview."""
     inventory, user = access.get_managed_inventory(request, slug)
-    form = UploadForm(form_actions.get_post_data(request), request.FILES or None)
-    if not form.is_valid():
-        return access.render_manage_page(
-            request, inventory, "import", {"form": form}, status=form_actions.get_form_status(form)
-        )
-    uploads = {name: file for name, file in form.cleaned_data.items() if file}
-    token = secrets.token_urlsafe(16)
-    cached = {name: file.read() for name, file in uploads.items()}
-    cached["source"] = fit(Provenance, "source", ", ".join(file.name for file in uploads.values()))
-    cache.set(_get_cache_key(inventory, user, token), cached, UPLOAD_TTL_SECONDS)  # too large to be posted again
-    return access.redirect_to("import_check", inventory, token)
+
+    def store(data: dict[str, Any]) -> str:
+        uploads = {name: file for name, file in data.items() if file}
+        token = secrets.token_urlsafe(16)
+        cached = {name: file.read() for name, file in uploads.items()}
+        cached["source"] = fit(Provenance, "source", ", ".join(file.name for file in uploads.values()))
+        cache.set(_get_cache_key(inventory, user, token), cached, UPLOAD_TTL_SECONDS)  # too large to be posted again
+        return token
+
+    return form_pages.form_page(
+        request,
+        UploadForm,
+        save=store,
+        next_url=partial(access.redirect_to, "import_check", inventory),
+        template="import",
+        renderer=access.build_manage_renderer(inventory),
+    )
 
 
 @member_view("GET", "POST")

@@ -14,15 +14,15 @@ from boucle.before.dominos.measures.forms import MeasureForm
 from boucle.before.dominos.models import Inventory, Measure
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages
 
 
 @member_view("GET", "POST")
 def measure_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List an inventory's measures and add one."""
     inventory, user = access.get_managed_inventory(request, slug)
-    form = MeasureForm(form_actions.get_post_data(request), inventory=inventory)
-    return form_actions.form_page(
+    form = MeasureForm(form_pages.get_post_data(request), inventory=inventory)
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: _add_change(inventory, user, form),
@@ -63,5 +63,5 @@ def delete_measure(request: MemberRequest, slug: str, pk: int) -> HttpResponseBa
     """Delete a measure."""
     inventory, user = access.get_managed_inventory(request, slug)
     measure = get_object_or_404(inventory.measures, pk=pk)
-    form_actions.run_with_message(request, _("Removed."), lambda: remove_measure(measure=measure, user=user))
+    form_pages.run_with_message(request, _("Removed."), lambda: remove_measure(measure=measure, user=user))
     return access.redirect_to("measures", inventory)

@@ -12,8 +12,8 @@ from boucle.before.plans import queries as plans_queries
 from boucle.before.plans import rules as plans_rules
 from boucle.before.plans import views as plans_views
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 
@@ -22,7 +22,7 @@ def answer_questions(request: MemberRequest, slug: str) -> HttpResponse:
     """Ask the six questions that test a power cut on the town's sites."""
     plan, user = plans_views.get_managed_plan(request, slug)
     test = queries.find_power_cut(plan)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.QuestionsForm,
         form_options={"plan": plan, "initial": test.answers if test else {}},
@@ -49,7 +49,7 @@ def power_cut_result(request: MemberRequest, slug: str) -> HttpResponse:
     if request.method == "POST":
         plans_rules.check_manage(plan, user)
         replaces = forms.AddToPlanForm.parse(request).get("replaces")
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, _("Your changes are saved."), lambda: actions.add_to_plan(test=test, user=user, replaces=replaces)
         )
         return redirect("dominos:power_cut", slug)

@@ -16,7 +16,7 @@ from boucle.before.dominos.schedules.actions import add_cut, add_rotation, creat
 from boucle.before.dominos.schedules.forms import ComputeForm, CutForm, RotationForm, ScheduleForm
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages
 
 
 @member_view("GET", "POST")
@@ -27,11 +27,11 @@ def schedule_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         form = RotationForm(request.POST)
         if not form.is_valid():
             raise BadRequest
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, _("Schedules saved."), lambda: add_rotation(inventory=inventory, user=user, **form.cleaned_data)
         )
         return access.redirect_to("schedules", inventory)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         ScheduleForm,
         save=lambda data: create_schedule(inventory=inventory, user=user, **data),
@@ -47,8 +47,8 @@ def schedule_detail(request: MemberRequest, slug: str, schedule: str) -> HttpRes
     """Show a schedule's cuts and add one."""
     inventory, user = access.get_managed_inventory(request, slug)
     outage_schedule = access.get_schedule_or_404(inventory, schedule)
-    form = CutForm(form_actions.get_post_data(request), inventory=inventory)
-    return form_actions.form_page(
+    form = CutForm(form_pages.get_post_data(request), inventory=inventory)
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: _add_cut_from_form(inventory, outage_schedule, user, form),
@@ -80,7 +80,7 @@ def delete_schedule(request: MemberRequest, slug: str, schedule: str) -> HttpRes
     """Delete a schedule."""
     inventory, user = access.get_managed_inventory(request, slug)
     outage_schedule = access.get_schedule_or_404(inventory, schedule)
-    form_actions.run_with_message(request, _("Removed."), lambda: remove_schedule(schedule=outage_schedule, user=user))
+    form_pages.run_with_message(request, _("Removed."), lambda: remove_schedule(schedule=outage_schedule, user=user))
     return access.redirect_to("schedules", inventory)
 
 
@@ -94,7 +94,7 @@ def recompute_schedule(request: MemberRequest, slug: str, schedule: str) -> Http
         messages.error(request, " ".join(str(error) for errors in form.errors.values() for error in errors))
         return access.redirect_to("schedule", inventory, outage_schedule.slug)
     is_whole = request.POST.get("whole") == "1"
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         _("The calculation is running. This page shows its progress."),
         lambda: runs_actions.queue_computation(

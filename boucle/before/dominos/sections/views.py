@@ -27,12 +27,12 @@ from boucle.before.plans.sections import tree
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import FlagField, IdField, LineField, TextField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories import queries as territories_queries
 
 MAX_SECTIONS = 300
@@ -56,7 +56,7 @@ def attach_to_section(request: MemberRequest, slug: str, schedule: str) -> HttpR
     if request.method == "POST":
         chosen = AttachmentCommandForm.parse(request)["section"]
         section = or_404(next((candidate for candidate in sections if candidate.pk == chosen), None))
-        if saved := form_actions.run_with_message(
+        if saved := form_pages.run_with_message(
             request, _("The section shows this run."), lambda: attach_run(schedule=row, section=section, user=user)
         ):
             return access.redirect_to("discuss", inventory, row.slug, saved.result.pk)

@@ -18,12 +18,11 @@ from boucle.before.plans.printing import content, parts
 from boucle.before.plans.sections import changes, summary
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_pages
 from boucle.foundation.core.fields import DateField
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.forms import VersionedForm
-from boucle.foundation.lifecycle.views import form_actions
 
 ADOPTION_ORDER = re.compile(r"(?i)arrêté d.adoption|adoption order")
 
@@ -39,16 +38,16 @@ def adopt_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     plan, user = views.get_managed_plan(request, slug)
     if "confirm" in request.POST:
         done = _("The plan is confirmed for a year.")
-        is_done = form_actions.run_with_message(
+        is_done = form_pages.run_with_message(
             request, done, lambda: actions.confirm_plan(plan=plan, user=user, seen=get_seen(request))
         )
         return redirect("plans:plan" if is_done else "plans:adopt", slug)
     seen = changes.count_changes(plan, plan.created_at)
     adoption = changes.list_adoptions(plan).first()
-    form = AdoptionForm(form_actions.get_post_data(request), initial={"seen": seen, "publishes_leaflet": not adoption})
+    form = AdoptionForm(form_pages.get_post_data(request), initial={"seen": seen, "publishes_leaflet": not adoption})
     if not leaflet_queries.awaits_publication(plan.territory):
         del form.fields["publishes_leaflet"]
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: actions.adopt_plan(plan=plan, user=user, **data),

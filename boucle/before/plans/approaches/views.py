@@ -3,6 +3,7 @@
 import secrets
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from django import forms
@@ -21,13 +22,12 @@ from boucle.before.plans.models import Plan
 from boucle.before.plans.models.placement import AXIS_LIMIT
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import form_pages, page_cache
+from boucle.foundation.core.errors import ThrottledError
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
-from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 SLIDER_STEP = 5
@@ -120,17 +120,26 @@ def approach_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     plan = views.get_readable_plan(request, slug)
     token = _get_participant_token(request)
     mine = placements.get_own_placements(plan, token)
-    form = PlacementForm(form_actions.get_post_data(request), subjects=placements.list_subjects(), mine=mine)
-    if not form.is_bound:
-        return _render_approaches(request, plan, form)
-    visitor = guard_rules.get_visitor(request)
-    guard_actions.record_submission(network=visitor.network)
-    if visitor.is_blocked:
-        message = _("Too many forms were sent from your network in the last hour. Try again in an hour.")
-        return _render_approaches(request, plan, form, message=message, status=RATE_LIMITED_STATUS)
-    if not form.is_valid():
-        return _render_approaches(request, plan, form, status=INVALID_FORM_STATUS)
-    return _handle_placements(request, plan, form, token or secrets.token_urlsafe(16))
+    form = PlacementForm(form_pages.get_post_data(request), subjects=placements.list_subjects(), mine=mine)
+
+    def save(_data: dict[str, Any]) -> str:
+        visitor = guard_rules.get_visitor(request)
+        guard_actions.record_submission(network=visitor.network)
+        if visitor.is_blocked:
+            raise ThrottledError(
+                _("Too many forms were sent from your network in the last hour. Try again in an hour.")
+            )
+        own_token = token or secrets.token_urlsafe(16)
+        actions.save_placements(plan=plan, token=own_token, points=form.get_points())
+        return own_token
+
+    return form_pages.form_page(
+        request,
+        form,
+        save=save,
+        next_url=partial(_redirect_with_cookie, request),
+        render_form=lambda: _render_approaches(request, plan, form),
+    )
 
 
 def _get_participant_token(request: HttpRequest) -> str:
@@ -138,11 +147,7 @@ def _get_participant_token(request: HttpRequest) -> str:
     return str(signed_cookie)
 
 
-def _handle_placements(request: HttpRequest, plan: Plan, form: PlacementForm, token: str) -> HttpResponseBase:
-    try:
-        actions.save_placements(plan=plan, token=token, points=form.get_points())
-    except NotAllowedError as error:
-        return _render_approaches(request, plan, form, message=str(error), status=INVALID_FORM_STATUS)
+def _redirect_with_cookie(request: HttpRequest, token: str) -> HttpResponse:
     response = redirect(f"{request.path}?kept=1#places")
     response.set_signed_cookie(
         COOKIE_NAME,
@@ -157,9 +162,7 @@ def _handle_placements(request: HttpRequest, plan: Plan, form: PlacementForm, to
     return page_cache.mark_private(response)
 
 
-def _render_approaches(
-    request: HttpRequest, plan: Plan, form: PlacementForm, *, message: str = "", status: int = 200
-) -> HttpResponse:
+def _render_approaches(request: HttpRequest, plan: Plan, form: PlacementForm) -> HttpResponse:
     approaches = placements.list_approaches()
     subjects = placements.list_placements_by_subject(plan)
     is_coordinator = accounts_rules.can_coordinate(request.user, plan.territory_id)
@@ -176,11 +179,12 @@ def _render_approaches(
         "figure": charts.build_placement_chart(subjects),
         "ends": charts.get_axis_labels(),
         "minimum": placements.MIN_PARTICIPANTS,
-        "message": message,
         "is_saved": "kept" in request.GET and not form.is_bound,
         "can_manage": request.user.is_authenticated and rules.can_manage(plan, request.user),
     }
-    return page_cache.mark_private(layout.render_page(request, "plans/approaches.html", context, status=status))
+    return page_cache.mark_private(
+        layout.render_page(request, "plans/approaches.html", context, status=form_pages.get_form_status(form))
+    )
 
 
 @member_view("POST")
@@ -188,13 +192,11 @@ def choose_approach(request: MemberRequest, slug: str) -> HttpResponse:
     """Set a plan's planning approach, optionally creating a draft section from its steps."""
     plan, user = views.get_managed_plan(request, slug)
     data = ApproachForm.parse(request)
-    try:
-        section = actions.choose_approach(plan=plan, user=user, code=data["way"], with_steps=bool(data["steps"]))
-    except NotAllowedError as error:
-        messages.error(request, str(error))
-        return redirect("plans:approaches", plan.slug)
-    if section is not None:
+    choose = partial(actions.choose_approach, plan=plan, user=user, code=data["way"], with_steps=bool(data["steps"]))
+    saved = form_pages.run_with_message(request, "", choose)
+    if saved and saved.result:
         messages.success(request, _("The plan follows this method. Its steps are in a draft section."))
-        return views.redirect_to_section(section)
-    messages.success(request, _("The plan follows this method."))
+        return views.redirect_to_section(saved.result)
+    if saved:
+        messages.success(request, _("The plan follows this method."))
     return redirect("plans:approaches", plan.slug)

@@ -11,9 +11,8 @@ from boucle.before.plans import rules, views
 from boucle.before.plans.attachments import actions
 from boucle.before.plans.attachments.forms import AttachmentForm
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.core import downloads, form_pages, page_cache
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views import form_actions
 
 
 @member_view("GET", "POST")
@@ -22,7 +21,7 @@ def attachment_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     plan = views.get_readable_plan(request, slug)
     user = request.user
     rules.check_staff(plan, user)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         AttachmentForm,
         save=lambda data: actions.add_attachment(

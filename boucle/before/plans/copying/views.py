@@ -13,7 +13,7 @@ from boucle.before.plans.copying import actions, queries
 from boucle.before.plans.forms import PlanForm
 from boucle.before.plans.models import Plan
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages
 
 
 class CopyForm(forms.Form):
@@ -38,7 +38,7 @@ def copy_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     place = views.get_coordinated_territory(request, slug)
     user = request.user
     sources = queries.list_copyable_plans(place)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         CopyForm,
         form_options={"sources": sources},

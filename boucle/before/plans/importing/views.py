@@ -14,8 +14,8 @@ from boucle.before.plans.importing import actions, forms, preview
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Attachment
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
 
 MAX_TITLES_SHOWN = 10
@@ -32,7 +32,7 @@ def upload_document(request: MemberRequest, slug: str) -> HttpResponseBase:
         preview.build_preview(content)  # an unreadable file is not stored
         return attachments_actions.add_attachment(plan=None, user=user, name=data["file"].name, content=content)
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.UploadForm,
         title=_("Import an existing plan"),
@@ -63,7 +63,7 @@ def confirm_import(request: MemberRequest, slug: str, number: int) -> HttpRespon
         _flash_import_result(request, result)
         return result
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.ConfirmForm,
         form_options={"preview": found, "initial": {"name": found.title or _build_default_name(place)}},

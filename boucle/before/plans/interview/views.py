@@ -13,9 +13,9 @@ from boucle.before.plans.interview.group_forms import get_steps
 from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
 
 
@@ -124,5 +124,5 @@ def add_official_risks(request: MemberRequest, slug: str) -> HttpResponseBase:
     if place.country not in model_text.COUNTRIES:
         raise Http404
     done = _("The official risks are added. Review their text in the plan.")
-    form_actions.run_with_message(request, done, lambda: actions.add_official_risks(territory=place, user=request.user))
+    form_pages.run_with_message(request, done, lambda: actions.add_official_risks(territory=place, user=request.user))
     return redirect("town:overview", place.slug)

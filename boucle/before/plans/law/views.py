@@ -22,12 +22,11 @@ from boucle.before.plans.printing import actions as printing_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import downloads, formatting, page_cache
+from boucle.foundation.core import downloads, form_pages, formatting, page_cache
 from boucle.foundation.core.form_pages import Renderer, form_page
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.core.text import truncate
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 ALL_VERDICTS = frozenset(Verdict)
@@ -105,7 +104,7 @@ def _set_cache_headers(response: HttpResponse, plan: Plan, *, is_staff: bool) ->
 def choose_checklists(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a plan's checklists and adopt another. Changing the version of a checklist shows the differences first."""
     plan, user = _get_managed_plan(request, slug)
-    form = ChecklistForm(form_actions.get_post_data(request), plan=plan)
+    form = ChecklistForm(form_pages.get_post_data(request), plan=plan)
     if form.is_valid():
         code, since = form.cleaned_data["chosen"]
         if plan.regimes.filter(code=code).exists():
@@ -116,7 +115,7 @@ def choose_checklists(request: MemberRequest, slug: str) -> HttpResponseBase:
         adoption.adopt_checklist(plan=plan, user=user, code=code, version=since)
         return str(code)
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=adopt,
@@ -145,7 +144,7 @@ def compare_checklist_version(request: MemberRequest, slug: str, code: str, sinc
             "code": code.upper(),
             "day": formatting.format_date(day),
         }
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request,
             message,
             lambda: adoption.adopt_checklist(plan=plan, user=user, code=code, version=day),
@@ -162,7 +161,7 @@ def drop_checklist(request: MemberRequest, slug: str, code: str) -> HttpResponse
     """Remove a checklist from a plan. Sections keep their points, in case it is adopted again."""
     plan, user = _get_managed_plan(request, slug)
     message = _("The plan no longer follows this checklist. The points its sections cover are kept.")
-    form_actions.run_with_message(request, message, lambda: adoption.drop_checklist(plan=plan, user=user, code=code))
+    form_pages.run_with_message(request, message, lambda: adoption.drop_checklist(plan=plan, user=user, code=code))
     return redirect("plans:law_lists", plan.slug)
 
 
@@ -170,8 +169,8 @@ def drop_checklist(request: MemberRequest, slug: str, code: str) -> HttpResponse
 def edit_milestones(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a plan's milestones with the resulting deadlines, and record a new one."""
     plan, user = _get_managed_plan(request, slug)
-    form = MilestoneForm(form_actions.get_post_data(request), country=plan.territory.country)
-    return form_actions.form_page(
+    form = MilestoneForm(form_pages.get_post_data(request), country=plan.territory.country)
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: printing_actions.record_milestone(plan=plan, user=user, **data),
@@ -215,7 +214,7 @@ def delete_milestone(request: MemberRequest, slug: str, number: int) -> HttpResp
     """Delete a milestone recorded by mistake."""
     plan, user = _get_managed_plan(request, slug)
     message = _("Date removed.")
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, message, lambda: adoption.remove_milestone(plan=plan, user=user, number=number)
     )
     return redirect("plans:law_dates", plan.slug)
@@ -225,8 +224,8 @@ def delete_milestone(request: MemberRequest, slug: str, number: int) -> HttpResp
 def edit_section_points(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Choose the checklist points that a section covers."""
     section, user = _get_editable_section(request, reference)
-    form = PointsForm(form_actions.get_post_data(request), section=section)
-    return form_actions.form_page(
+    form = PointsForm(form_pages.get_post_data(request), section=section)
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: _save_points(section, user, form),

@@ -14,11 +14,10 @@ from boucle.before.town.exposure import views as exposure_views
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.core.fields import TextField, textarea
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.documents.responses import send_document
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 
@@ -64,7 +63,7 @@ def edit_leaflet(request: MemberRequest, slug: str) -> HttpResponseBase:
     town = views.get_coordinated_territory(request, slug)
     saved = queries.get_leaflet(town)
     url = reverse("plans:leaflet", args=[slug])
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         LeafletForm,
         form_options={"initial": {"text": saved.text, "is_public": saved.is_public}},

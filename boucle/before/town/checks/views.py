@@ -19,12 +19,11 @@ from boucle.before.town.records import types
 from boucle.before.town.records.actions.locking import StaleEntryError
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock, page_cache
+from boucle.foundation.core import clock, form_pages, page_cache
 from boucle.foundation.core.fields import ListField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
@@ -94,7 +93,7 @@ def edit_holder(request: MemberRequest, slug: str, number: int) -> HttpResponseB
     if "confirm" in request.POST:
         actions.confirm_holder(holder=holder, user=request.user)
         return redirect("town:check", slug)
-    form = HolderForm(form_actions.get_post_data(request), holder=holder, editor=request.user)
+    form = HolderForm(form_pages.get_post_data(request), holder=holder, editor=request.user)
     if _save(form, holder, request.user):
         messages.success(request, _("Your changes are saved."))
         return redirect("town:check", slug)
@@ -102,7 +101,7 @@ def edit_holder(request: MemberRequest, slug: str, number: int) -> HttpResponseB
         views.build_row(each, types.BY_MODEL[type(each)]) for each in records_queries.list_roles([holder.contact_id])
     ]
     context = {"place": town, "holder": holder, "form": form, "roles": roles}
-    return render(request, "town/holder.html", context, status=form_actions.get_form_status(form))
+    return render(request, "town/holder.html", context, status=form_pages.get_form_status(form))
 
 
 def _save(form: HolderForm, holder: Holder, user: User | None) -> bool:
@@ -131,7 +130,7 @@ def check_own_details(request: HttpRequest, token: str) -> HttpResponse:
     if "left" in request.POST:
         actions.report_departure(holder=holder)
         return redirect(f"{request.path}?done")
-    form = HolderForm(form_actions.get_post_data(request), holder=holder)
+    form = HolderForm(form_pages.get_post_data(request), holder=holder)
     if _save(form, holder, None):
         return redirect(f"{request.path}?done")
     context = {
@@ -140,5 +139,5 @@ def check_own_details(request: HttpRequest, token: str) -> HttpResponse:
         "roles": records_queries.list_roles([holder.contact_id]),
         "is_done": "done" in request.GET and (holder.has_left or holder.checked_on == clock.today()),
     }
-    response = render(request, "town/own_check.html", context, status=form_actions.get_form_status(form))
+    response = render(request, "town/own_check.html", context, status=form_pages.get_form_status(form))
     return page_cache.mark_private(response)

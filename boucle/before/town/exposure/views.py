@@ -18,10 +18,10 @@ from boucle.before.town.models import HazardZone, Stake
 from boucle.commons.maps import views as maps_views
 from boucle.commons.maps.queries import drawing
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import FlagField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
 
 
@@ -36,7 +36,7 @@ def zone_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     town = views.get_town(request, slug)
     if "layer" in request.GET:
         return _ask_about_file(request, town)
-    form = ZoneForm(form_actions.get_post_data(request), request.FILES or None, territory=town)
+    form = ZoneForm(form_pages.get_post_data(request), request.FILES or None, territory=town)
     form.full_clean()
     if form.pending_file:
         key = secrets.token_urlsafe(16)
@@ -53,7 +53,7 @@ def zone_list(request: MemberRequest, slug: str) -> HttpResponseBase:
             "unmapped": queries.describe_unmapped(town, zones),
         }
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: actions.save_zone(town=town, user=request.user, **data),
@@ -77,7 +77,7 @@ def _ask_about_file(request: MemberRequest, town: Territory) -> HttpResponseBase
         image = maps_views.build_image_response(drawn).content if drawn else b""
         return {"place": town, "image": base64.b64encode(image).decode()}
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: [actions.save_zone(town=town, user=request.user, **zone) for zone in form.build_zones()],

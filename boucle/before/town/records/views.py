@@ -16,12 +16,12 @@ from boucle.before.town.records.actions.locking import StaleEntryError
 from boucle.before.town.records.base_form import EntryForm, build_entry_form
 from boucle.before.town.records.sets import EntrySet
 from boucle.foundation.accounts.views.current_user import MemberRequest
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.lifecycle.views import form_actions
 
 
 class RemovalForm(ButtonForm):
@@ -30,12 +30,12 @@ class RemovalForm(ButtonForm):
 
 def create_entry(request: MemberRequest, entry_set: EntrySet, next_url: str = "", lede: str = "") -> HttpResponse:
     """The "add another" button returns an empty form."""
-    form = build_entry_form(entry_set, form_actions.get_post_data(request))
+    form = build_entry_form(entry_set, form_pages.get_post_data(request))
     if not form.is_bound:
         form.initial["member"] = request.GET.get("member")
     if (initial := form.build_preview()) is not None:
         return _render_form(request, build_entry_form(entry_set, initial=initial))
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: _add_from_form(request, form),
@@ -68,7 +68,7 @@ def edit_entry(
 ) -> HttpResponse:
     if isinstance(entry, Held) and entry.contact:  # the form shows personal data
         lifecycle_actions.log_contact_access(contacts=[entry.contact], reader=request.user)
-    form = build_entry_form(entry_set, form_actions.get_post_data(request), instance=entry)
+    form = build_entry_form(entry_set, form_pages.get_post_data(request), instance=entry)
     form.editor = request.user
     if (initial := form.build_preview()) is not None:
         return _render_form(request, build_entry_form(entry_set, instance=entry, initial=initial), entry)
@@ -116,7 +116,7 @@ def _render_form(request: MemberRequest, form: EntryForm, entry: Entry | None = 
         "other_roles": [each for each in queries.list_roles([contact_id]) if each != entry] if contact_id else [],
         "conflicting_values": _list_conflicting_values(form),
     }
-    return render(request, "town/edit.html", context, status=form_actions.get_form_status(form))
+    return render(request, "town/edit.html", context, status=form_pages.get_form_status(form))
 
 
 def _list_conflicting_values(form: EntryForm) -> list[tuple[Any, str]]:
@@ -137,7 +137,7 @@ def delete_entry(
     if request.method != "POST" or (uses and RemovalForm.parse(request)["uses"] != str(len(uses))):
         context = {"entry": entry, "entry_set": entry_set, "uses": uses, "can_unlist": can_unlist}
         return render(request, "town/remove.html", context)
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         _("“%(name)s” is removed.") % {"name": entry},
         lambda: editing.remove_entry(entry_set=entry_set, entry=entry, user=request.user, seen=get_seen(request)),

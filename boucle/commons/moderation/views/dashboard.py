@@ -12,11 +12,10 @@ from boucle.commons.moderation.queries import situation_people
 from boucle.commons.moderation.queries.stats import Scope
 from boucle.commons.moderation.views import dashboard_charts, dashboard_labels, dashboard_tables, situation_context
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock, csv_writer, downloads
+from boucle.foundation.core import clock, csv_writer, downloads, form_pages
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
@@ -110,7 +109,7 @@ def assign_fiche(request: MemberRequest, slug: str, reference: str) -> HttpRespo
         "title": contribution.title,
         "name": to,
     }
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, success_message, lambda: dashboard_unblock.assign(contribution=contribution, by=user, to=to)
     )
     return redirect(reverse("moderation:dashboard", args=[territory.slug]) + "#bloque")
@@ -132,7 +131,7 @@ def send_reminder(request: MemberRequest, slug: str, reference: str) -> HttpResp
         }
         return render(request, "moderation/dashboard_remind.html", context)
     success_message = _("A reminder is on its way about “%(title)s”.") % {"title": contribution.title}
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, success_message, lambda: dashboard_unblock.remind(contribution=contribution, by=user)
     )
     return redirect(reverse("moderation:dashboard", args=[territory.slug]) + "#bloque")

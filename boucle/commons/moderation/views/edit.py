@@ -11,12 +11,12 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.moderation.views import workspace
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
 
 
@@ -49,7 +49,7 @@ def _build_kind_form(request: HttpRequest, contribution: Contribution) -> Any:
     territory = _get_bounding_territory(contribution)
     form_class = import_string(kind.form_class)
     return form_class(
-        form_actions.get_post_data(request),
+        form_pages.get_post_data(request),
         territory=territory,
         situation=contribution.situation,
         initial=kind.initial(queries.get_latest_content(contribution), territory),

@@ -4,7 +4,6 @@ from typing import Any
 from uuid import uuid4
 
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -21,9 +20,8 @@ from boucle.commons.moderation.forms.situation import (
 )
 from boucle.commons.moderation.views import situation_context
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock
-from boucle.foundation.core.errors import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import clock, form_pages
+from boucle.foundation.guard.forms import copy_with_value
 from boucle.foundation.situations import queries, rules
 from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.models import Situation
@@ -44,9 +42,9 @@ def create_situation(request: MemberRequest, slug: str) -> HttpResponse:
     if template is None and "template" not in request.GET and request.method != "POST":
         return render(request, "moderation/situation_templates.html", {"templates": queries.list_templates()})
     form = ActivateForm(
-        form_actions.get_post_data(request), initial=_build_initial(queries.build_template_fields(template, territory))
+        form_pages.get_post_data(request), initial=_build_initial(queries.build_template_fields(template, territory))
     )
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: moderation_situation.open_situation(
@@ -75,29 +73,26 @@ def edit_situation(request: MemberRequest, slug: str, name: str) -> HttpResponse
     if situation.is_closed:
         return redirect("moderation:situation_public", territory.slug, situation.slug)
     form = TranslatedTextsForm(
-        form_actions.get_post_data(request),
+        form_pages.get_post_data(request),
         situation=situation,
         initial=build_initial_texts(situation) | {"seen": rules.get_version(situation)},
     )
-    if form.is_valid() and _save_texts(request, form, situation, user):
-        messages.success(request, _("Texts saved. They now appear on the public pages."))
-        return redirect("moderation:situation", territory.slug, situation.slug)
-    return _render_edit_page(request, situation, form)
 
-
-def _save_texts(request: HttpRequest, form: TextsForm, situation: Situation, user: Any) -> bool:
-    try:
+    def save(data: dict[str, Any]) -> None:
+        # After a conflict, the form may be sent again.
+        form.data = copy_with_value(form.data, "seen", rules.get_version(situation))
         moderation_situation.update_texts(
-            situation=situation, by=user, seen=form.cleaned_data["seen"], **form.get_situation_fields()
+            situation=situation, by=user, seen=data["seen"], **form.get_situation_fields()
         )
-    except NotAllowedError as error:
-        form.add_error(None, str(error))
-        form_data = request.POST.copy()
-        form_data["seen"] = rules.get_version(Situation.objects.get(pk=situation.pk))
-        form.data = form_data
-    except ValidationError as error:
-        form.add_error(None, error.messages)
-    return form.is_valid()
+
+    return form_pages.form_page(
+        request,
+        form,
+        save=save,
+        success=_("Texts saved. They now appear on the public pages."),
+        next_url=reverse("moderation:situation", args=[territory.slug, situation.slug]),
+        render_form=lambda: _render_edit_page(request, situation, form),
+    )
 
 
 def _render_edit_page(request: HttpRequest, situation: Situation, form: TextsForm) -> HttpResponse:
@@ -118,7 +113,7 @@ def change_phase(request: MemberRequest, slug: str, name: str) -> HttpResponseRe
     situation = situation_context.get_own_situation_or_404(territory, name)
     form = PhaseForm(request.POST)
     if form.is_valid():
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request,
             _("Done."),
             lambda: moderation_situation.change_phase(
@@ -138,7 +133,7 @@ def postpone_end_review(request: MemberRequest, slug: str, name: str) -> HttpRes
     form = EndReviewForm(request.POST)
     if form.is_valid():
         day = form.cleaned_data["day"]
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, _("Done."), lambda: moderation_situation.postpone_end_review(situation=situation, by=user, day=day)
         )
     else:

@@ -19,11 +19,9 @@ from boucle.commons.opendata.queries import followed as followed_queries
 from boucle.commons.opendata.queries import imports
 from boucle.commons.opendata.views import report
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import csv_writer, downloads
-from boucle.foundation.core.errors import NotAllowedError
+from boucle.foundation.core import csv_writer, downloads, form_pages
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.files import queries as files_queries
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
@@ -36,25 +34,25 @@ MAX_RECENT_RUNS = 10
 def upload_file(request: MemberRequest, slug: str) -> HttpResponse:
     """Upload a file and parse it into an import run. No fiche is created yet."""
     territory = require_import_territory(request, slug)
-    form = UploadForm(form_actions.get_post_data(request), request.FILES or None, territory=territory)
-    if form.is_valid():
-        upload = form.cleaned_data["file"]
-        options = {name: form.cleaned_data[name] for name in ("situation", "kind", "sheet")}
+
+    def create_run(data: dict[str, Any]) -> ImportRun:
+        options = {name: data[name] for name in ("situation", "kind", "sheet")}
         options |= {"territory": territory, "user": request.user}
-        try:
-            if upload:
-                run = opendata_runs.create_run(file=upload.file, name=upload.name, **options)
-            else:
-                run = follow.create_run_from_url(url=form.cleaned_data["url"], **options)
-            return redirect("opendata:import_run", slug, run.uid)
-        except NotAllowedError as error:
-            form.add_error("file" if upload else None, str(error))
-    context = {
-        "form": form,
-        "runs": ImportRun.objects.filter(territory=territory)[:MAX_RECENT_RUNS],
-        "followed_files": followed_queries.select_followed().filter(last_run__territory=territory),
-    }
-    return render(request, "opendata/import.html", context, status=form_actions.STATUS_INVALID if form.errors else 200)
+        if upload := data["file"]:
+            return opendata_runs.create_run(file=upload.file, name=upload.name, **options)
+        return follow.create_run_from_url(url=data["url"], **options)
+
+    return form_pages.form_page(
+        request,
+        UploadForm,
+        form_options={"territory": territory},
+        save=create_run,
+        next_url=lambda run: redirect("opendata:import_run", slug, run.uid),
+        error_field="file" if request.FILES else None,
+        template="opendata/import.html",
+        runs=ImportRun.objects.filter(territory=territory)[:MAX_RECENT_RUNS],
+        followed_files=followed_queries.select_followed().filter(last_run__territory=territory),
+    )
 
 
 @member_view("GET", "POST")
@@ -79,21 +77,27 @@ def run_detail(request: MemberRequest, slug: str, uid: uuid.UUID) -> HttpRespons
 def _review_run(request: MemberRequest, run: ImportRun) -> HttpResponse:
     previews = batches.preview_rows(run=run)
     is_disputed = any(row.doubt for row, _result in previews) or "confirms_columns" in request.POST
-    form = MappingForm(form_actions.get_post_data(request), run=run, is_disputed=is_disputed)
-    if form.is_valid():
-        try:
-            opendata_runs.save_choices(run=run, choices=form.get_import_choices())
-            if run.followed is not None:
-                follow.set_interval(followed=run.followed, hours=form.cleaned_data["hours"])
-            (batches.start_import if "go" in request.POST else batches.start_dry_run)(run=run)
-            return redirect("opendata:import_run", run.territory.slug, run.uid)
-        except NotAllowedError as error:
-            form.add_error(None, str(error))
-    samples = files_queries.collect_samples([row.cells for row in imports.list_sample_rows(run)], run.columns)
-    context = _build_report_context(run) | report.build_context(run, previews)
-    context |= {"form": form, "columns": form.list_columns(samples), "previewed": len(previews)}
-    status = form_actions.STATUS_INVALID if form.errors else 200
-    return render(request, "opendata/import_columns.html", context, status=status)
+    form = MappingForm(form_pages.get_post_data(request), run=run, is_disputed=is_disputed)
+
+    def start(data: dict[str, Any]) -> None:
+        opendata_runs.save_choices(run=run, choices=form.get_import_choices())
+        if run.followed is not None:
+            follow.set_interval(followed=run.followed, hours=data["hours"])
+        (batches.start_import if "go" in request.POST else batches.start_dry_run)(run=run)
+
+    def get_context() -> dict[str, Any]:
+        samples = files_queries.collect_samples([row.cells for row in imports.list_sample_rows(run)], run.columns)
+        context = _build_report_context(run) | report.build_context(run, previews)
+        return context | {"columns": form.list_columns(samples), "previewed": len(previews)}
+
+    return form_pages.form_page(
+        request,
+        form,
+        save=start,
+        next_url=request.path,
+        template="opendata/import_columns.html",
+        get_context=get_context,
+    )
 
 
 @member_view("GET")

@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.urls import reverse
 from django.utils import formats, timezone, translation
 from django.utils.translation import gettext as _
@@ -26,11 +26,12 @@ from boucle.commons.search.global_search.results import KindFacet, SearchResult
 from boucle.commons.search.lists.choices import Choice, build_choices, list_choices
 from boucle.commons.search.lists.conditions import COUNT_LIMIT
 from boucle.commons.search.lists.pagination import RowBatch
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.figures.engine.bars import BarChart, Series
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.enums import MAX_REQUESTS_PER_HOUR, Frequency
 from boucle.foundation.messages.forms import BaseSubscriptionForm
 from boucle.foundation.situations import queries as situations_queries
@@ -212,13 +213,20 @@ def follow_search(request: HttpRequest, slug: str) -> HttpResponseBase:
     if search_filter.situation is not None and search_filter.situation.nature not in PUBLIC_NATURES:
         raise Http404
     form = BaseSubscriptionForm(request.POST if request.method == "POST" else None)
-    if form.is_valid():
+
+    def save(data: dict[str, Any]) -> None:
         if not guard_actions.allow_request(request, scope="subscribe", limit=MAX_REQUESTS_PER_HOUR):
-            form.add_error(None, _("Too many requests came from your network this hour. Try again later."))
-        else:
-            _save_search_from_form(form, search_filter)
-            return redirect("messages:subscription_pending", slug=slug)
-    return page_cache.mark_private(_render_follow_form(request, form, search_filter, requested))
+            raise NotAllowedError(_("Too many requests came from your network this hour. Try again later."))
+        _save_search_from_form(form, search_filter)
+
+    response = form_pages.form_page(
+        request,
+        form,
+        save=save,
+        next_url=reverse("messages:subscription_pending", args=[slug]),
+        render_form=lambda: _render_follow_form(request, form, search_filter, requested),
+    )
+    return page_cache.mark_private(response)
 
 
 def _render_follow_form(

@@ -6,7 +6,6 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
-from django.views.decorators.http import require_safe
 
 from boucle.during.crisis import queries, rules
 from boucle.during.crisis.board import key_figures, overview
@@ -19,7 +18,7 @@ from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.during.crisis.sources.gauges import queries as gauges_queries
 from boucle.during.crisis.team import queries as team_queries
-from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, staff_view
 from boucle.foundation.core import clock, ids
 from boucle.foundation.live import fragments
 from boucle.foundation.situations.models import Situation
@@ -35,8 +34,7 @@ class _Live(NamedTuple):
     rows: list[RankedItem]  # to log each reader of their names
 
 
-@require_safe
-@room_view
+@staff_view("GET")
 def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a crisis's overview. `?part=map` returns only its map and sources, and any other `?part` the live rest."""
     try:

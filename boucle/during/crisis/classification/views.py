@@ -4,22 +4,19 @@ import json
 
 from django.http import HttpRequest, HttpResponseBase
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_safe
 
 from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import SHORT_CATEGORY_LABELS, Topic
-from boucle.during.crisis.views import get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, render_room, room_view
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
 
 CLASS_LABELS = {**dict(Topic.choices), **{key.value: name for key, name in SHORT_CATEGORY_LABELS.items()}}
 
 
-@require_safe
-@room_view
-def classifier_quality(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET")
+def classifier_quality(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Show the message classifier's recall, precision and F1 score."""
-    ctx = get_room_context(request, number)
     measured = json.loads(classifier.WEIGHTS_PATH.with_suffix(".json").read_bytes())
     titles = {
         "sent": _("Real messages of people in a disaster, in English"),

@@ -7,7 +7,6 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.commons.moderation.actions import close, reopen
 from boucle.commons.moderation.queries import situation as moderation_situation
@@ -19,15 +18,14 @@ from boucle.during.crisis.closure.actions import situation as closure_situation
 from boucle.during.crisis.closure.forms import ClosingForm, MergeForm
 from boucle.during.crisis.open_items import duplicate_crises
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.views import get_room_context, render_room, room_view
+from boucle.during.crisis.views import get_room_context, render_room, staff_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages
 from boucle.foundation.situations.models import Situation
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
     """Close a situation: choose what to end, preview, then confirm."""
     territory, user = situation_context.require_coordinator(request, slug)
@@ -87,14 +85,13 @@ def _close_and_redirect(
         )
 
     success_message = _("“%(name)s” is closed. Write its debrief in the next few days.")
-    is_closed = form_actions.run_with_message(request, success_message % {"name": situation.name}, close_and_archive)
+    is_closed = form_pages.run_with_message(request, success_message % {"name": situation.name}, close_and_archive)
     if is_closed:
         return redirect("crisis:debrief", situation.pk)
     return redirect("moderation:situation_close", situation.territory.slug, situation.slug)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def reopen_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
     """Show what a closed situation left open, and let a coordinator reopen it."""
     ctx = get_room_context(request, get_object_or_404(Situation, territory__slug=slug, slug=name).pk)
@@ -116,15 +113,14 @@ def reopen_situation(request: HttpRequest, slug: str, name: str) -> HttpResponse
     return render_room(request, ctx, "crisis/closing/closed.html", context)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def merge_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
     """Merge a crisis into another of its territory."""
     territory, user = situation_context.require_coordinator(request, slug)
     situation = situation_context.get_own_situation_or_404(territory, name)
     if situation.is_closed or not duplicate_crises.select_mergeable(situation).exists():
         return redirect("crisis:board", situation.merged_into_id or situation.pk)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         MergeForm,
         form_options={"situation": situation},

@@ -8,7 +8,6 @@ from django.db.models import Q
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.crisis import queries as crisis_queries
 from boucle.during.crisis import rules
@@ -17,7 +16,7 @@ from boucle.during.crisis.maps import places
 from boucle.during.crisis.open_items.actions import readings
 from boucle.during.crisis.transfers import actions as transfers_actions
 from boucle.during.crisis.transfers import queries as transfers_queries
-from boucle.during.crisis.views import build_page_context, get_room_context, room_view
+from boucle.during.crisis.views import build_page_context, get_room_context, staff_view
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Post, Right
@@ -39,8 +38,7 @@ def list_open_rooms(user: accounts_queries.AnyUser, event: queries.Event) -> set
     return set(Situation.objects.filter(pk__in=event.crisis_ids, territory__in=visible).values_list("pk", flat=True))
 
 
-@require_safe
-@room_view
+@staff_view("GET")
 def group_board(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show each commune of a group's crisis, with one map. The communes' own staff may follow it too."""
     crises = Situation.objects.exclude(territory__level=Level.COMMUNE).select_related("territory")
@@ -72,8 +70,7 @@ class TakeOverForm(forms.Form):
     crisis = forms.IntegerField(min_value=1, max_value=accounts_queries.MAX_ID)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def escalated_list(request: HttpRequest) -> HttpResponseBase:
     """Read the emergencies that another room of the group holds, and move one to the member's own."""
     user = current_user.get_member(request)

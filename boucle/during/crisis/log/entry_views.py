@@ -7,7 +7,6 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.during.crisis import rules
 from boucle.during.crisis.enums import Origin
@@ -15,13 +14,12 @@ from boucle.during.crisis.log import display, views
 from boucle.during.crisis.log.actions import annotations, redaction, submission
 from boucle.during.crisis.log.forms import AcknowledgeForm, EntryForm, RedactionForm, StrikeForm
 from boucle.during.crisis.models import LogEntry, LogFile
-from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, build_page_context, render_room, room_view
 from boucle.foundation.core import attachments as core_attachments
-from boucle.foundation.core import ids
+from boucle.foundation.core import form_pages, ids
 from boucle.foundation.core.form_pages import form_page
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 
 CORRECTION_FIELDS = (
     "text",
@@ -45,13 +43,11 @@ def _get_entry_or_404(ctx: RoomContext, line: int) -> LogEntry:
     return entry
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def entry_detail(request: HttpRequest, number: int, line: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def entry_detail(request: HttpRequest, ctx: RoomContext, line: int) -> HttpResponseBase:
     """Show a log entry, or strike it out on POST. If `corrected` is posted, a new entry replaces it."""
-    ctx = get_room_context(request, number)
     entry = _get_entry_or_404(ctx, line)
-    form = EntryForm(form_actions.get_post_data(request), initial=_build_correction_initial(entry), room=ctx.room)
+    form = EntryForm(form_pages.get_post_data(request), initial=_build_correction_initial(entry), room=ctx.room)
     error_message = ""
     status = 200
     if request.method == "POST":
@@ -59,13 +55,13 @@ def entry_detail(request: HttpRequest, number: int, line: int) -> HttpResponseBa
             _strike_and_correct(request, ctx, entry, form)
         except annotations.AlreadyStruckError as stale:
             error_message = str(stale)
-            status = form_actions.STATUS_CONFLICT
+            status = form_pages.STATUS_CONFLICT
             entry = stale.strike.correction or entry  # resubmitting the form will correct the latest version
         except NotAllowedError as error:
             error_message = str(error)
-            status = form_actions.STATUS_INVALID
+            status = form_pages.STATUS_INVALID
         else:
-            return redirect("crisis:line", number, line)
+            return redirect("crisis:line", ctx.room.pk, line)
     return _render_entry(request, ctx, _get_entry_or_404(ctx, entry.number), form, error_message, status)
 
 
@@ -110,64 +106,56 @@ def _render_entry(
     return render_room(request, ctx, "crisis/log/entry.html", context, status=status)
 
 
-@require_POST
-@room_view
-def acknowledge_entry(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("POST")
+def acknowledge_entry(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Acknowledge the log entry numbered `line`, then redirect to it in the filtered log."""
-    ctx = get_room_context(request, number)
     data = AcknowledgeForm.parse(request)
     if not data["line"]:
-        return redirect("crisis:log", number)
+        return redirect("crisis:log", ctx.room.pk)
     entry = _get_entry_or_404(ctx, parse_int(data["line"], 0))
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, "", lambda: annotations.acknowledge_entry(entry=entry, user=ctx.user, role=ctx.role)
     )
     query = data["query"]
-    return redirect(reverse("crisis:log", args=[number]) + (f"?{query}" if query else "") + f"#ligne-{entry.number}")
+    return redirect(
+        reverse("crisis:log", args=[ctx.room.pk]) + (f"?{query}" if query else "") + f"#ligne-{entry.number}"
+    )
 
 
-@require_POST
-@room_view
-def follow_entry(request: HttpRequest, number: int, line: int) -> HttpResponseBase:
+@room_view("POST")
+def follow_entry(request: HttpRequest, ctx: RoomContext, line: int) -> HttpResponseBase:
     """Follow a log entry as an emergency, and open its signal."""
-    ctx = get_room_context(request, number)
     signal = submission.follow_as_emergency(entry=_get_entry_or_404(ctx, line), user=ctx.user)
     messages.warning(request, _("This entry is followed as an emergency. If a life is in danger, call 112."))
-    return redirect("crisis:signal", number, signal.pk)
+    return redirect("crisis:signal", ctx.room.pk, signal.pk)
 
 
-@require_POST
-@room_view
-def rule_out_danger(request: HttpRequest, number: int, line: int) -> HttpResponseBase:
+@room_view("POST")
+def rule_out_danger(request: HttpRequest, ctx: RoomContext, line: int) -> HttpResponseBase:
     """Answer that an alarming log entry reports nobody in danger."""
-    ctx = get_room_context(request, number)
     entry = _get_entry_or_404(ctx, line)
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, _("Saved in the log."), lambda: submission.rule_out_danger(entry=entry, user=ctx.user, role=ctx.role)
     )
-    return redirect("crisis:board", number)
+    return redirect("crisis:board", ctx.room.pk)
 
 
-@require_POST
-@room_view
-def add_attachments(request: HttpRequest, number: int, line: int) -> HttpResponseBase:
+@room_view("POST")
+def add_attachments(request: HttpRequest, ctx: RoomContext, line: int) -> HttpResponseBase:
     """Attach files to a log entry."""
-    ctx = get_room_context(request, number)
     entry = _get_entry_or_404(ctx, line)
 
     def add() -> None:
         attachments = core_attachments.clean_uploads(request.FILES.getlist("files"))
         annotations.attach_files(entry=entry, user=ctx.user, attachments=attachments)
 
-    form_actions.run_with_message(request, _("The files are attached to the entry."), add)
-    return redirect("crisis:line", number, line)
+    form_pages.run_with_message(request, _("The files are attached to the entry."), add)
+    return redirect("crisis:line", ctx.room.pk, line)
 
 
-@require_safe
-@room_view
-def download_attachment(request: HttpRequest, number: int, line: int, file: int) -> HttpResponseBase:
+@room_view("GET")
+def download_attachment(request: HttpRequest, ctx: RoomContext, line: int, file: int) -> HttpResponseBase:
     """Serve a log entry's attachment: a re-encoded image inline, anything else as a download."""
-    ctx = get_room_context(request, number)
     attachment = LogFile.objects.filter(pk=file, entry__room=ctx.room, entry__number=line).first()
     if attachment is None:
         raise Http404
@@ -176,14 +164,12 @@ def download_attachment(request: HttpRequest, number: int, line: int, file: int)
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def redact_entry(request: HttpRequest, number: int, line: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def redact_entry(request: HttpRequest, ctx: RoomContext, line: int) -> HttpResponseBase:
     """Remove personal data from a log entry for good, leaving a trace."""
-    ctx = get_room_context(request, number)
     rules.check_publish(ctx.room, ctx.user)
     entry = _get_entry_or_404(ctx, line)
-    url = reverse("crisis:line", args=[number, line])
+    url = reverse("crisis:line", args=[ctx.room.pk, line])
     return form_page(
         request,
         RedactionForm,

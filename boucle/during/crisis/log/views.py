@@ -8,7 +8,7 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBase, JsonRespons
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST
+from django.views.decorators.http import require_POST
 
 from boucle.during.crisis.log import display, exports, listing
 from boucle.during.crisis.log.actions.submission import submit_entry
@@ -19,20 +19,17 @@ from boucle.during.crisis.views import RoomContext, get_room_context, render_roo
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import attachments as core_attachments
-from boucle.foundation.core import clock, csv_writer, downloads, ids, viewer
+from boucle.foundation.core import clock, csv_writer, downloads, form_pages, ids, viewer
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 
 MAX_SYNC_ENTRIES = 500  # per request
 PRINT_PAGE_SIZE = 1000
 EXPORTERS = {"csv": (exports.stream_csv, csv_writer.CONTENT_TYPE), "json": (exports.stream_json, "application/json")}
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def entry_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """List the latest log entries and add one. `format` selects CSV, JSON or the print view."""
-    ctx = get_room_context(request, number)
     output_format = request.GET.get("format", "")
     if output_format in EXPORTERS and getattr(request, "is_read_only", False):
         accounts_rules.check_right(ctx.user, Right.EXPORT, territory_id=ctx.room.situation.territory_id, theme_id=None)
@@ -51,7 +48,7 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
             messages.warning(request, _("This entry is followed as an emergency. If a life is in danger, call 112."))
         return entry
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=write,
@@ -72,7 +69,7 @@ def _redirect_after_entry(request: HttpRequest, ctx: RoomContext, entry: LogEntr
 def _render_log(request: HttpRequest, ctx: RoomContext, form: EntryForm) -> HttpResponse:
     rendered = listing.render_listing(ctx.room, request.GET, ctx.role)
     context = {"listing": rendered, **build_form_context(ctx, form)}
-    status = form_actions.get_form_status(form) if rendered.is_valid else 400
+    status = form_pages.get_form_status(form) if rendered.is_valid else 400
     return render_room(request, ctx, "crisis/log/log.html", context, status=status)
 
 

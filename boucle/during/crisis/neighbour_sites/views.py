@@ -13,7 +13,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.csrf import csrf_exempt
-from django.views.decorators.http import require_http_methods, require_POST
+from django.views.decorators.http import require_POST
 
 from boucle.before.town.records.numbers import map_duty_lines
 from boucle.during.crisis import rules
@@ -25,20 +25,19 @@ from boucle.during.crisis.neighbour_sites.actions import loans, requests, sites
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.sources.actions.sources import check_manage_sources
-from boucle.during.crisis.views import build_page_context, get_room_context, room_view
+from boucle.during.crisis.views import RoomContext, build_page_context, room_view, staff_view
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def site_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Show a territory's neighbouring sites and its resource requests. A POST answers a request."""
     territory = get_object_or_404(Territory, slug=slug)
@@ -49,15 +48,13 @@ def site_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     return render(request, "crisis/neighbour_sites/list.html", _build_context(request, territory, None))
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def room_site_list(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def room_site_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Show the neighbouring sites in a crisis; POST requests a resource or answers a request."""
-    ctx = get_room_context(request, number)
     territory = ctx.room.situation.territory
     if forms.AnswerForm.parse(request)["request"] is not None:
         return _take_step(request, territory, ctx.room)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.AskForm,
         form_options={"territory_id": territory.pk},
@@ -79,7 +76,7 @@ def _take_step(request: HttpRequest, territory: Territory, room: Room | None) ->
     elif forms.AnswerForm.parse(request)["is_read"]:
         requests.mark_answer_read(request=found, user=user)
     elif form.is_valid():
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, "", lambda: requests.take_step(request=found, room=room, user=user, **form.cleaned_data)
         )
     else:
@@ -125,18 +122,16 @@ def _build_row(request: ResourceRequest, find_phone: Callable[[Territory], str])
     }
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def create_request(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def create_request(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Ask the owner of `?offer=<key>` for equipment or places in a shelter. Without it, ask the group."""
-    ctx = get_room_context(request, number)
     key = request.GET.get("offer", "")
     rules.check_publish(ctx.room, ctx.user)
     territory = ctx.room.situation.territory
     is_for_places = key.startswith("refuge")
     listed = offers.list_offers(territory, is_played=is_exercise(ctx.room), is_for_places=is_for_places)
     offer = next((each for each in listed if each.key == key), None)
-    back_url = reverse("crisis:shelters" if is_for_places else "crisis:resources", args=[number])
+    back_url = reverse("crisis:shelters" if is_for_places else "crisis:resources", args=[ctx.room.pk])
     if key and offer is None:
         messages.error(request, _("This is no longer on offer."))
         return redirect(back_url)
@@ -145,12 +140,12 @@ def create_request(request: HttpRequest, number: int) -> HttpResponseBase:
         draft = loans.RequestDraft(**data, record=offer.record if offer else None)
         _flash_asked(request, loans.ask(room=ctx.room, user=ctx.user, draft=draft))
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.RequestForm if offer else forms.GroupRequestForm,
         form_options={"initial": {"variety": request.GET.get("variety")}},
         save=save,
-        next_url=reverse("crisis:room_neighbour_sites", args=[number]),
+        next_url=reverse("crisis:room_neighbour_sites", args=[ctx.room.pk]),
         template="crisis/neighbour_sites/ask.html",
         offer=offer,
         cancel_url=back_url,
@@ -168,8 +163,7 @@ def _flash_asked(request: HttpRequest, asked: loans.Asked) -> None:
         messages.success(request, _("“%(name)s” is updated.") % {"name": asked.request.name})
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def assign_request(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Choose whose equipment or shelter answers a request that a commune made to its group."""
     group = get_object_or_404(Territory, slug=slug)
@@ -198,8 +192,7 @@ def assign_request(request: HttpRequest, slug: str, number: int) -> HttpResponse
     return redirect(queries.build_url(found))
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def edit_site(request: HttpRequest, slug: str, number: int | None = None) -> HttpResponseBase:
     """Add or edit a neighbouring site. Also show the URL and key that the other site needs."""
     territory = get_object_or_404(Territory, slug=slug)
@@ -216,7 +209,7 @@ def edit_site(request: HttpRequest, slug: str, number: int | None = None) -> Htt
             setattr(site, name, value)
         sites.save_site(site=site, user=user)
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.SiteForm,
         form_options={"initial": initial},

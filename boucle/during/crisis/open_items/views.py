@@ -13,7 +13,6 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
-from django.views.decorators.http import require_safe
 
 from boucle.commons.moderation import enums as moderation_enums
 from boucle.commons.moderation.queries import queue as moderation_queue
@@ -26,7 +25,7 @@ from boucle.during.crisis.open_items.ranking import RankedItem
 from boucle.during.crisis.open_items.worklist import Tab, TabCounts
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.views import pages as signals_pages
-from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view, staff_view
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
@@ -91,11 +90,9 @@ class _Listing(NamedTuple):
     rows: list[RankedItem]  # to log each reader of their names
 
 
-@require_safe
-@room_view
-def work_list(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET")
+def work_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """List what a crisis has to handle, by tab, or search its signals and requests. `?part` returns only the list."""
-    ctx = get_room_context(request, number)
     selection = _parse_selection(request.GET)
     if selection.tab == TASKS:
         return redirect("crisis:tasks", ctx.room.pk)
@@ -111,8 +108,7 @@ def work_list(request: HttpRequest, number: int) -> HttpResponseBase:
     return render_room(request, ctx, "crisis/open_items/room.html", listing.context | preview)
 
 
-@require_safe
-@room_view
+@staff_view("GET")
 def open_item_list(request: HttpRequest) -> HttpResponseBase:
     """List what the member has to handle in all their territories. With `?situation`, go to that crisis's list."""
     territories = crisis_queries.list_visible_territories(request.user)

@@ -7,34 +7,31 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.during.crisis.resources import actions, queries
 from boucle.during.crisis.resources.forms import CommitmentForm, ResourceForm
 from boucle.during.crisis.resources.queries import Stock
-from boucle.during.crisis.views import RoomContext, build_room_renderer, get_room_context, room_view
+from boucle.during.crisis.views import RoomContext, build_room_renderer, room_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.params import get_post_int
-from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def resource_list(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def resource_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """List, add, commit and release equipment and teams. `?resource=<key>` shows the form to commit a resource."""
-    ctx = get_room_context(request, number)
     room = ctx.room
     post = request.POST
     stocks = queries.list_stocks(ctx.room)
     if "release" in post or "broken" in post:
         _release(request, ctx, stocks)
-        return redirect("crisis:resources", number)
+        return redirect("crisis:resources", ctx.room.pk)
     if "repaired" in post:
         _repair(request, ctx, stocks)
-        return redirect("crisis:resources", number)
+        return redirect("crisis:resources", ctx.room.pk)
     chosen = next((each for each in stocks if each.key == request.GET.get("resource")), None)
     if "resource" in request.GET and chosen is None:
         messages.error(request, _("This resource is no longer listed."))
-        return redirect("crisis:resources", number)
+        return redirect("crisis:resources", ctx.room.pk)
     adding = ResourceForm(post if "name" in post else None, auto_id="new_%s")
     initial = {"quantity": chosen.available or 1} if chosen and chosen.is_team else {}
     form = CommitmentForm(post if chosen and post and not adding.is_bound else None, room=room, initial=initial)
@@ -45,11 +42,11 @@ def resource_list(request: HttpRequest, number: int) -> HttpResponseBase:
         else:
             actions.add_resource(room=room, user=ctx.user, **data)
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         adding if adding.is_bound else form,
         save=save,
-        next_url=reverse("crisis:resources", args=[number]),
+        next_url=reverse("crisis:resources", args=[ctx.room.pk]),
         template="crisis/resources/list.html",
         renderer=build_room_renderer(ctx),
         get_context=lambda: {"form": form, "adding": adding, "chosen": chosen, **_build_stock_context(ctx, stocks)},
@@ -91,7 +88,7 @@ def _release(request: HttpRequest, ctx: RoomContext, stocks: list[Stock]) -> Non
     is_broken = "broken" in request.POST
     pk = get_post_int(request, "broken" if is_broken else "release")
     if found := next((each for stock in stocks for each in stock.commitments if each.pk == pk), None):
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request,
             _("“%(name)s” is updated.") % {"name": found.resource.name},
             lambda: actions.release(room=ctx.room, user=ctx.user, commitment=found, is_broken=is_broken),
@@ -103,8 +100,6 @@ def _release(request: HttpRequest, ctx: RoomContext, stocks: list[Stock]) -> Non
 def _repair(request: HttpRequest, ctx: RoomContext, stocks: list[Stock]) -> None:
     if stock := next((each for each in stocks if each.key == request.POST["repaired"]), None):
         updated = _("“%(name)s” is updated.") % {"name": stock.source.name}
-        form_actions.run_with_message(
-            request, updated, lambda: actions.repair(room=ctx.room, user=ctx.user, stock=stock)
-        )
+        form_pages.run_with_message(request, updated, lambda: actions.repair(room=ctx.room, user=ctx.user, stock=stock))
     else:
         messages.error(request, _("This resource is no longer listed."))

@@ -9,7 +9,6 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.debug import sensitive_post_parameters
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.commons.imports.views import import_page
 from boucle.during.crisis.enums import SourceType
@@ -22,13 +21,13 @@ from boucle.during.crisis.sources.fetchers import FetchError
 from boucle.during.crisis.sources.forms import CommandForm, MessageImportForm, SourceForm, SourceUrlForm
 from boucle.during.crisis.sources.proposals import actions as proposals_actions
 from boucle.during.crisis.sources.proposals import queries as proposals_queries
-from boucle.during.crisis.views import room_view
+from boucle.during.crisis.views import staff_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -44,8 +43,7 @@ def get_territory_and_user(request: HttpRequest, slug: str) -> tuple[Territory, 
     return territory, request.user
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's watched sources and the external alerts in force; POST acknowledges a worsening warning."""
     territory, user = get_territory_and_user(request, slug)
@@ -75,8 +73,7 @@ def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     return render(request, "crisis/sources/sources.html", context)
 
 
-@require_POST
-@room_view
+@staff_view("POST")
 def preview_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Detect what a URL is and preview its items, without saving anything."""
     territory, user = get_territory_and_user(request, slug)
@@ -94,17 +91,16 @@ def preview_source(request: HttpRequest, slug: str) -> HttpResponseBase:
         context |= {"source_form": SourceForm(initial=initial), "type_label": found.type.label}
         context["is_unclear"] = found.type == SourceType.FEED and not found.samples
     return render(
-        request, "crisis/sources/preview.html", context, status=200 if found else form_actions.get_form_status(form)
+        request, "crisis/sources/preview.html", context, status=200 if found else form_pages.get_form_status(form)
     )
 
 
-@require_POST
-@room_view
+@staff_view("POST")
 def create_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Add a previewed source."""
     territory, user = get_territory_and_user(request, slug)
     form = SourceForm(request.POST)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: sources_actions.add_source(territory=territory, user=user, type_=data.pop("variety"), **data),
@@ -117,14 +113,13 @@ def create_source(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @sensitive_post_parameters("api_key")
-@require_POST
-@room_view
+@staff_view("POST")
 def enable_preset(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Switch on one of the official sources offered to the territory, named by `preset`."""
     territory, user = get_territory_and_user(request, slug)
     data = CommandForm.parse(request)
     preset = or_404(next((each for each in presets.list_presets(territory) if each.key == data["preset"]), None))
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         _("It is now being followed."),
         lambda: sources_actions.add_preset(territory=territory, user=user, preset=preset, api_key=data["api_key"]),
@@ -132,8 +127,7 @@ def enable_preset(request: HttpRequest, slug: str) -> HttpResponseBase:
     return redirect("crisis:sources", territory.slug)
 
 
-@require_POST
-@room_view
+@staff_view("POST")
 def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
     """Enable, disable or remove a source, as the POST field `do` says. An enabled source is polled at once."""
     source = Source.objects.select_related("territory").filter(pk=number).first()
@@ -152,8 +146,7 @@ def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
     return redirect("crisis:sources", territory.slug)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def import_messages(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Import messages from a file, and report what was imported and skipped."""
     territory, user = get_territory_and_user(request, slug)

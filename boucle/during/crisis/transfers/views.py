@@ -8,16 +8,14 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods
 
 from boucle.during.crisis.enums import TransferOutcome
 from boucle.during.crisis.transfers import actions, queries
-from boucle.during.crisis.views import build_page_context, get_room_context, room_view
+from boucle.during.crisis.views import RoomContext, build_page_context, room_view, staff_view
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.form_pages import form_page
 from boucle.foundation.situations.views import layout
 
-METHODS = ["GET", "HEAD", "POST"]
 KEEP = "keep"
 
 
@@ -39,8 +37,7 @@ class AnswerForm(forms.Form):
     do = forms.ChoiceField(choices=[(each, each) for each in (TransferOutcome.ACCEPTED, TransferOutcome.DECLINED)])
 
 
-@require_http_methods(METHODS)
-@room_view
+@staff_view("GET", "POST")
 def pass_on(request: HttpRequest, kind: str, number: int) -> HttpResponseBase:
     """Offer a signal, a request for help or a person to another crisis room, or take the offer back."""
     item = queries.find_item(kind, number)
@@ -76,11 +73,9 @@ def pass_on(request: HttpRequest, kind: str, number: int) -> HttpResponseBase:
     )
 
 
-@require_http_methods(METHODS)
-@room_view
-def transfer_detail(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def transfer_detail(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
     """Read what is offered to this room, and accept or decline it."""
-    ctx = get_room_context(request, number)
     transfer = get_object_or_404(ctx.room.transfers, pk=pk)
     is_waiting = queries.select_waiting().filter(pk=pk).exists()
 

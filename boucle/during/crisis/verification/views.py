@@ -7,7 +7,6 @@ from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.crisis import rules as crisis_rules
 from boucle.during.crisis.enums import VerificationLevel
@@ -21,63 +20,53 @@ from boucle.during.crisis.verification.forms import ClaimForm, DecisionForm, Ret
 from boucle.during.crisis.verification.notices import actions as notices_actions
 from boucle.during.crisis.verification.notices import contradictions
 from boucle.during.crisis.verification.notices.forms import NoticeForm
-from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, room_view
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.during.crisis.views import RoomContext, build_page_context, room_view
+from boucle.foundation.core import form_pages
 
 
-@require_POST
-@room_view
-def claim_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+@room_view("POST")
+def claim_signal(request: HttpRequest, ctx: RoomContext, signal: int) -> HttpResponseBase:
     """Claim a signal, to show that the user is verifying it. The POST field `over` takes over a colleague's claim."""
-    ctx = get_room_context(request, number)
     found = get_signal_or_404(request, ctx, signal)
     data = ClaimForm.parse(request)
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         _("You are checking it: the whole room can see this."),
         lambda: actions.claim_signal(signal=found, user=ctx.user, role=ctx.role, is_taking_over=data["over"]),
     )
-    return redirect("crisis:signal", number, signal)
+    return redirect("crisis:signal", ctx.room.pk, signal)
 
 
-@require_POST
-@room_view
-def release_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+@room_view("POST")
+def release_signal(request: HttpRequest, ctx: RoomContext, signal: int) -> HttpResponseBase:
     """Release one's claim on a signal."""
-    ctx = get_room_context(request, number)
     found = get_signal_or_404(request, ctx, signal)
-    form_actions.run_with_message(
-        request, "", lambda: actions.release_signal(signal=found, user=ctx.user, role=ctx.role)
-    )
-    return redirect("crisis:signal", number, signal)
+    form_pages.run_with_message(request, "", lambda: actions.release_signal(signal=found, user=ctx.user, role=ctx.role))
+    return redirect("crisis:signal", ctx.room.pk, signal)
 
 
-@require_POST
-@room_view
-def retract_decision(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+@room_view("POST")
+def retract_decision(request: HttpRequest, ctx: RoomContext, signal: int) -> HttpResponseBase:
     """Retract the decision on a signal, giving a reason."""
-    ctx = get_room_context(request, number)
     found = get_signal_or_404(request, ctx, signal)
     reason = RetractionForm.parse(request)["reason"]
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         _("Decision reversed. The check is assigned to you."),
         lambda: actions.retract_decision(signal=found, user=ctx.user, role=ctx.role, reason=reason),
     )
-    return redirect("crisis:signal", number, signal)
+    return redirect("crisis:signal", ctx.room.pk, signal)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def decide_signal(request: HttpRequest, number: int, signal: int, level: str) -> HttpResponseBase:
+@room_view("GET", "POST")
+def decide_signal(request: HttpRequest, ctx: RoomContext, signal: int, level: str) -> HttpResponseBase:
     """Confirm or deny a signal, giving the evidence."""
-    ctx = get_room_context(request, number)
     found = get_signal_or_404(request, ctx, signal)
     last_message = found.last_seen_message or queue.get_last_message_id(ctx.room)
     message_options = queries.list_message_options(found)
     last = found.checks.order_by("-id").values_list("id", flat=True).first() or 0
     form = DecisionForm(
-        form_actions.get_post_data(request),
+        form_pages.get_post_data(request),
         message_options=message_options,
         is_denial=level == VerificationLevel.DENIED,
         is_rumour=independence.is_hearsay(found.title) or found.checks.filter(target=VerificationLevel.DENIED).exists(),
@@ -92,7 +81,7 @@ def decide_signal(request: HttpRequest, number: int, signal: int, level: str) ->
         answer = data.get("answer", "")
         action(signal=found, user=ctx.user, role=ctx.role, evidence=evidence, answer=answer, seen=data["seen"])
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=save,
@@ -123,30 +112,28 @@ def _build_url_after_decision(ctx: RoomContext, signal: Signal, level: str) -> s
     return reverse("crisis:write_notice" if can_publish else "crisis:signal", args=[ctx.room.pk, signal.pk])
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def publish_notice(request: HttpRequest, ctx: RoomContext, signal: int) -> HttpResponseBase:
     """Publish or correct the public notice of a confirmed or denied signal."""
-    ctx = get_room_context(request, number)
     crisis_rules.check_publish(ctx.room, ctx.user)
     found = get_signal_or_404(request, ctx, signal)
     if found.verification_level not in signals_queries.DECIDED_LEVELS:
         messages.error(request, rules.get_unverified_error())
-        return redirect("crisis:signal", number, signal)
+        return redirect("crisis:signal", ctx.room.pk, signal)
     notice = notices_actions.find_correctable_notice(found)
     if notice is None and ctx.room.situation.is_closed:
         messages.error(request, _("This situation is closed: reopen it to publish a new notice."))
-        return redirect("crisis:signal", number, signal)
+        return redirect("crisis:signal", ctx.room.pk, signal)
     opposite = contradictions.list_opposite_notices(found, ctx.user)
-    form = NoticeForm(form_actions.get_post_data(request), signal=found, notice=notice, opposite=opposite)
-    return form_actions.form_page(
+    form = NoticeForm(form_pages.get_post_data(request), signal=found, notice=notice, opposite=opposite)
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: actions.publish_replacing_notices(
             signal=found, user=ctx.user, role=ctx.role, content=form.content(), replaced=form.list_replaced()
         ),
         success=_("The information has been published."),
-        next_url=reverse("crisis:signal", args=[number, signal]),
+        next_url=reverse("crisis:signal", args=[ctx.room.pk, signal]),
         template="crisis/notices/form.html",
         signal=found,
         notice=notice,
@@ -154,17 +141,15 @@ def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpRespon
     )
 
 
-@require_POST
-@room_view
-def end_notice(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+@room_view("POST")
+def end_notice(request: HttpRequest, ctx: RoomContext, signal: int) -> HttpResponseBase:
     """End a signal's public notice, for instance when a road reopens."""
-    ctx = get_room_context(request, number)
     notice = notices_actions.find_correctable_notice(get_signal_or_404(request, ctx, signal))
     if notice is None:
         raise Http404
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         _("The end has been published."),
         lambda: notices_actions.end_notice(notice=notice, user=ctx.user, role=ctx.role),
     )
-    return redirect("crisis:signal", number, signal)
+    return redirect("crisis:signal", ctx.room.pk, signal)

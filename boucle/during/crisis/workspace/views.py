@@ -2,35 +2,33 @@
 
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
-from django.views.decorators.http import require_http_methods
 
 from boucle.commons.moderation.views import situation_context
-from boucle.during.crisis.views import room_view
+from boucle.during.crisis.views import staff_view
 from boucle.during.crisis.workspace import actions, queries
 from boucle.during.crisis.workspace.forms import StartForm
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages
 from boucle.foundation.sms import queries as sms_queries
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def start_crisis(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Start a real crisis or an exercise, with or without a scenario, then open its workspace."""
     territory, user = situation_context.require_coordinator(request, slug)
     form = StartForm(
-        form_actions.get_post_data(request),
+        form_pages.get_post_data(request),
         territory=territory,
         scenarios=queries.list_scenarios(territory, user),
         initial={name: request.GET.get(name, "") for name in ("event", "nature")},
     )
     same = None
-    status = form_actions.get_form_status(form)
+    status = form_pages.get_form_status(form)
     if form.is_valid():
         try:
             situation = actions.start_crisis(territory=territory, user=user, draft=form.build_draft())
         except actions.SameCrisisError as error:
             same = error.situation
-            status = form_actions.STATUS_CONFLICT
+            status = form_pages.STATUS_CONFLICT
         else:
             return redirect("crisis:board", situation.pk)
     running = list(queries.select_running(territory))

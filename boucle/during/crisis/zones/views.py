@@ -7,33 +7,28 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, Js
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.during.crisis import queries
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import house_dots, places
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.team import queries as team_queries
-from boucle.during.crisis.views import RoomContext, build_room_renderer, get_room_context, room_view
+from boucle.during.crisis.views import RoomContext, build_room_renderer, room_view
 from boucle.during.crisis.zones import actions, cascade, follow_up
 from boucle.during.crisis.zones import queries as zones_queries
 from boucle.during.crisis.zones.forms import OutageForm, TaskRoleForm, ZoneForm
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.calls.views import CampaignForm
-from boucle.foundation.core import tiles
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages, tiles
 from boucle.foundation.tasks.models import Task
 
-FORM_METHODS = ["GET", "HEAD", "POST"]
 MAX_FAILURES = 50
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def operational_map(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def operational_map(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Show a crisis's map, or record a closed road, a zone or a service that is down."""
-    ctx = get_room_context(request, number)
-    room, territory, data = ctx.room, ctx.room.situation.territory, form_actions.get_post_data(request)
+    room, territory, data = ctx.room, ctx.room.situation.territory, form_pages.get_post_data(request)
     is_outage = "outage-service" in request.POST
     form = ZoneForm(None if is_outage else data, territory=territory, known=zones_queries.list_known_streets(room))
     outage_form = OutageForm(data if is_outage else None, territory=territory, user=ctx.user)
@@ -61,7 +56,7 @@ def operational_map(request: HttpRequest, number: int) -> HttpResponseBase:
             "outline": reverse("maps:outline", args=[territory.slug]),
         }
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         posted,
         save=save,
@@ -80,11 +75,10 @@ def _redirect_after_creation(request: HttpRequest, zone: Zone) -> HttpResponse:
     return redirect("crisis:board", zone.room_id)
 
 
-@require_safe
-@room_view
-def street_lines(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET")
+def street_lines(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Return the streets of the address base in `box` (south, west, north, east), for a map without a basemap."""
-    territory = get_room_context(request, number).room.situation.territory
+    territory = ctx.room.situation.territory
     try:
         south, west, north, east = map(float, request.GET.get("box", "").split(","))
     except ValueError as error:
@@ -93,13 +87,11 @@ def street_lines(request: HttpRequest, number: int) -> HttpResponseBase:
     return JsonResponse({"streets": [street._asdict() for street in streets]})
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def zone_detail(request: HttpRequest, number: int, zone_id: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def zone_detail(request: HttpRequest, ctx: RoomContext, zone_id: int) -> HttpResponseBase:
     """Show who and what a zone affects, or create the suggested tasks."""
-    ctx = get_room_context(request, number)
     impact = Impact(get_object_or_404(ctx.room.zones, pk=zone_id), ctx.user)
-    form = TaskRoleForm(form_actions.get_post_data(request), initial={"role": ctx.role or _("Crisis team")})
+    form = TaskRoleForm(form_pages.get_post_data(request), initial={"role": ctx.role or _("Crisis team")})
 
     def get_context() -> dict[str, Any]:
         context: dict[str, Any] = {"zone": impact.zone}
@@ -107,12 +99,12 @@ def zone_detail(request: HttpRequest, number: int, zone_id: int) -> HttpResponse
             context |= _build_impact_context(ctx, impact)
         return context
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: actions.create_tasks(impact=impact, user=ctx.user, assignee=data["role"], role=ctx.role),
         success=_("The tasks are created. Check that each has somebody to do it."),
-        next_url=reverse("crisis:tasks", args=[number]),
+        next_url=reverse("crisis:tasks", args=[ctx.room.pk]),
         template="crisis/zones/zone.html",
         renderer=build_room_renderer(ctx),
         get_context=get_context,
@@ -139,19 +131,17 @@ def _build_impact_context(ctx: RoomContext, impact: Impact) -> dict[str, Any]:
     }
 
 
-@require_POST
-@room_view
-def act_on_zone(request: HttpRequest, number: int, zone_id: int) -> HttpResponseBase:
+@room_view("POST")
+def act_on_zone(request: HttpRequest, ctx: RoomContext, zone_id: int) -> HttpResponseBase:
     """Publish a zone, end it, or start welfare calls to its registered people."""
-    ctx = get_room_context(request, number)
     zone = get_object_or_404(ctx.room.zones, pk=zone_id)
-    url = reverse("crisis:zone", args=[number, zone.pk])
+    url = reverse("crisis:zone", args=[ctx.room.pk, zone.pk])
 
     def act() -> str:
         if "end" in request.POST:
             actions.end_zone(zone=zone, user=ctx.user, role=ctx.role)
             messages.success(request, _("Ended: “%(title)s”.") % {"title": zone.title})
-            return reverse("crisis:people" if zone.kind == ZoneKind.EVACUATED else "crisis:map", args=[number])
+            return reverse("crisis:people" if zone.kind == ZoneKind.EVACUATED else "crisis:map", args=[ctx.room.pk])
         if "publish" in request.POST:
             actions.publish_zone(zone=zone, user=ctx.user, role=ctx.role)
         elif "call" in request.POST:
@@ -160,10 +150,10 @@ def act_on_zone(request: HttpRequest, number: int, zone_id: int) -> HttpResponse
             campaign = actions.start_calls(
                 impact=Impact(zone), user=ctx.user, script=script, with_unlocated=with_unlocated
             )
-            if campaign.situation_id != number:  # they were all waiting in another crisis's calls
+            if campaign.situation_id != ctx.room.pk:  # they were all waiting in another crisis's calls
                 return reverse("mutual_aid:campaign", args=[campaign.pk])
-            return reverse("crisis:people", args=[number])
+            return reverse("crisis:people", args=[ctx.room.pk])
         return url
 
-    saved = form_actions.run_with_message(request, "", act)
+    saved = form_pages.run_with_message(request, "", act)
     return redirect(saved.result if saved else url)

@@ -16,14 +16,13 @@ from boucle.during.initiatives.models import Initiative, PendingProposal
 from boucle.during.initiatives.queries import fiche
 from boucle.during.initiatives.views.fiche import set_page_context
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import ids, text
+from boucle.foundation.core import form_pages, ids, text
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
@@ -66,7 +65,7 @@ class InitiativePages(ContributionPages):
         territory = fiche.get_home_territory(contribution)
         initial = initiative.build_initiative_initial(lifecycle_queries.get_latest_content(contribution), territory)
         initial["seen"] = lifecycle_queries.get_version(contribution)
-        form_args = (form_actions.get_post_data(request), request.FILES or None)
+        form_args = (form_pages.get_post_data(request), request.FILES or None)
         return propose.ReviseForm(*form_args, territory=territory, situation=contribution.situation, initial=initial)
 
     def save_form(self, own: Initiative, form: propose.ReviseForm, by: lifecycle_rules.Principal) -> None:
@@ -99,7 +98,7 @@ def propose_fiche(request: HttpRequest, slug: str) -> HttpResponseBase:
     if request.method != "POST" and situation is not None and situation.is_closed:
         situation = None
     form = propose.ProposeForm(
-        form_actions.get_post_data(request),
+        form_pages.get_post_data(request),
         request.FILES or None,
         territory=territory,
         situation=situation,
@@ -180,7 +179,7 @@ def confirm_pending_proposal(request: HttpRequest, secret: str) -> HttpResponseB
         result = proposals.confirm_proposal(pending=pending)
     except lifecycle_rules.NotAllowedError as error:
         context = {"title": pending.content["title"], "message": str(error)}
-        return render(request, "initiatives/confirm.html", context, status=form_actions.STATUS_INVALID)
+        return render(request, "initiatives/confirm.html", context, status=form_pages.STATUS_INVALID)
     return PAGES.render_receipt(request, result, {"has_email": True})
 
 

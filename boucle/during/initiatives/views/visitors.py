@@ -14,7 +14,7 @@ from boucle.during.initiatives.actions import visitors as initiatives_visitors
 from boucle.during.initiatives.forms import visitors
 from boucle.during.initiatives.queries import fiche
 from boucle.during.initiatives.views.fiche import set_page_context
-from boucle.foundation.core import text
+from boucle.foundation.core import form_pages, text
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
@@ -44,20 +44,19 @@ def _process_visitor_form(
         "back": reverse("initiatives:fiche", args=[contribution.reference]),
         "must_prove": visitor.is_busy and form_class.needs_proof,
     }
-    if request.method != "POST":
-        return render(
-            request, "initiatives/visitor.html", {**context, "form": form_class(visitor=visitor, initial=initial or {})}
-        )
-    guard_actions.record_submission(network=visitor.network)
-    form = form_class(request.POST, visitor=visitor)
+    form = form_class(form_pages.get_post_data(request), visitor=visitor, initial=initial)
+    if form.is_bound:
+        guard_actions.record_submission(network=visitor.network)
     if isinstance(form, visitors.ClaimForm):
         form.phone_country = contribution.territory.country
-    if not form.is_valid():
-        return render(request, "initiatives/visitor.html", {**context, "form": form}, status=form.error_status)
-    return render(
+
+    return form_pages.form_page(
         request,
-        "initiatives/sent.html",
-        {**context, "form": form, **send(contribution, form.cleaned_data | {"form": form})},
+        form,
+        save=lambda data: send(contribution, data | {"form": form}),
+        next_url=lambda sent: render(request, "initiatives/sent.html", {**context, "form": form, **sent}),
+        template="initiatives/visitor.html",
+        **context,
     )
 
 

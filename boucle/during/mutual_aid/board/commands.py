@@ -28,9 +28,9 @@ from boucle.during.mutual_aid.volunteers.actions import set_trust
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.form_pages import clean_or_refuse
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views.form_actions import clean_or_refuse
 
 # These commands only record a fact. They do not show that the dispatcher has read the request.
 NON_ACKNOWLEDGING_COMMANDS = ("called", "unanswered", "report", "write", "read", "disown")

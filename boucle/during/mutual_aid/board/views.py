@@ -34,12 +34,11 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import phones
+from boucle.foundation.core import form_pages, phones
 from boucle.foundation.core.shortcuts import build_shared_url, or_404
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 
@@ -83,7 +82,7 @@ def create_need_for_caller(request: MemberRequest, slug: str) -> HttpResponseBas
     territory = get_board_territory(request, slug)
     if response := registry.find_response(registry.STAFF_FORMS, request, territory):
         return response
-    form = PhoneRequestForm(form_actions.get_post_data(request), territory=territory)
+    form = PhoneRequestForm(form_pages.get_post_data(request), territory=territory)
 
     def save(data: dict[str, Any]) -> Contribution:
         result = needs_actions.submit_need(
@@ -104,7 +103,7 @@ def create_need_for_caller(request: MemberRequest, slug: str) -> HttpResponseBas
             messages.warning(request, _("The phone number seems incomplete: check it with the caller."))
         return result.contribution
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=save,
@@ -249,7 +248,7 @@ def run_need_command(request: MemberRequest, reference: str) -> HttpResponseBase
         commands.run_command(commands.Command(request, data, need, user), seen=seen)
     except ProposalFormError as error:
         context = {**_build_need_context(request, need, user), "summary": data["summary"], "error": str(error)}
-        return render(request, "mutual_aid/board/need.html", context, status=form_actions.STATUS_INVALID)
+        return render(request, "mutual_aid/board/need.html", context, status=form_pages.STATUS_INVALID)
     except WithheldNoteError as error:
         messages.error(request, str(error))
         context = {
@@ -258,7 +257,7 @@ def run_need_command(request: MemberRequest, reference: str) -> HttpResponseBase
             "view": "call",
             "current": {"call": True},
         }
-        return render(request, "mutual_aid/board/need.html", context, status=form_actions.STATUS_INVALID)
+        return render(request, "mutual_aid/board/need.html", context, status=form_pages.STATUS_INVALID)
     except NotAllowedError as error:
         messages.error(request, str(error))
     else:

@@ -29,9 +29,8 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_pages
 from boucle.foundation.core.fields import LineField, TextField, textarea
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
@@ -80,8 +79,8 @@ def campaign_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's call campaigns, and start one from the register or a file."""
     territory = get_board_territory(request, slug)
     name = _("Calls of %(day)s") % {"day": formats.date_format(clock.today(), "j F")}
-    form = CampaignForm(form_actions.get_post_data(request), request.FILES or None, initial={"name": name})
-    if saved := form_actions.run_form_action(form, lambda: _start_campaign(request, territory, form.cleaned_data)):
+    form = CampaignForm(form_pages.get_post_data(request), request.FILES or None, initial={"name": name})
+    if saved := form_pages.run_form_action(form, lambda: _start_campaign(request, territory, form.cleaned_data)):
         return saved.result
     campaigns = [
         (campaign, actions.count_outcomes(campaign), not campaign.ended_at and _select_missing(campaign).count())
@@ -94,7 +93,7 @@ def campaign_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         "is_running": any(campaign.ended_at is None for campaign, _counts, _missing in campaigns),
         "registered": _select_register(territory).count(),
     }
-    return render(request, "mutual_aid/calls/campaigns.html", context, status=form_actions.get_form_status(form))
+    return render(request, "mutual_aid/calls/campaigns.html", context, status=form_pages.get_form_status(form))
 
 
 def _start_campaign(request: HttpRequest, territory: Territory, data: dict[str, Any]) -> HttpResponseBase:
@@ -136,7 +135,7 @@ def campaign_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     campaign, user = _get_campaign_and_user(request, number)
     missing = _select_missing(campaign)
     if request.method == "POST":
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, _("Your changes are saved."), lambda: actions.add_callees(campaign=campaign, people=missing)
         )
         return redirect("mutual_aid:campaign", campaign.pk)
@@ -239,7 +238,7 @@ def end_campaign(request: MemberRequest, number: int) -> HttpResponseBase:
     accounts_rules.check_right(user, Right.DECIDE, territory_id=campaign.territory_id, theme_id=None)
     success_message = _("The campaign has ended. The register is kept.")
     handed_to = request.POST.get("handed_to", "")
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, success_message, lambda: actions.end_campaign(campaign=campaign, handed_to=handed_to)
     )
     return redirect("mutual_aid:campaign", campaign.pk)

@@ -17,7 +17,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.during.mutual_aid.circles import actions
 from boucle.during.mutual_aid.models import Circle, CircleNote, Member
-from boucle.foundation.core import ids, page_cache, tokens
+from boucle.foundation.core import form_pages, ids, page_cache, tokens
 from boucle.foundation.core.fields import FlagField, IdField, LineField, TextField
 from boucle.foundation.core.forms import ButtonForm, CommandForm
 from boucle.foundation.core.shortcuts import build_shared_url
@@ -25,7 +25,6 @@ from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 NOTES_PER_PAGE = 20
@@ -97,7 +96,7 @@ def _join_page(
     **context: Any,
 ) -> HttpResponseBase:
     visitor = guard_rules.get_visitor(request)
-    response = form_actions.form_page(
+    response = form_pages.form_page(
         request,
         form_class,
         form_options={"visitor": visitor},
@@ -160,7 +159,7 @@ def post_note(request: HttpRequest, code: str) -> HttpResponseBase:
     answers = _select_threads(member).filter(pk=data["answers"]).first()
     text = data["text"]
     is_danger = data["danger"]
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, "", lambda: actions.post_note(member=member, text=text, answers=answers, declares_danger=is_danger)
     )
     return redirect("mutual_aid:circle", member.circle.code)
@@ -173,7 +172,7 @@ def resolve_or_delete_note(request: HttpRequest, code: str, number: int) -> Http
     member = _get_member_or_404(request, code)
     note = CircleNote.objects.filter(circle=member.circle, pk=number).first()
     if note is not None:
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, _("Your changes are saved."), lambda: actions.resolve_or_delete_note(note=note, member=member)
         )
     return redirect("mutual_aid:circle", member.circle.code)
@@ -186,7 +185,7 @@ def manage_member(request: HttpRequest, code: str, number: int) -> HttpResponseB
     moderator = _get_member_or_404(request, code)
     member = get_object_or_404(moderator.circle.members, pk=number)
     action = actions.approve_member if CommandForm.parse(request)["do"] == "approve" else actions.remove_member
-    form_actions.run_with_message(request, _("Your changes are saved."), lambda: action(member=member, by=moderator))
+    form_pages.run_with_message(request, _("Your changes are saved."), lambda: action(member=member, by=moderator))
     return redirect("mutual_aid:circle", moderator.circle.code)
 
 

@@ -20,7 +20,7 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock, page_cache
+from boucle.foundation.core import clock, form_pages, page_cache
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import (
     DateField,
@@ -36,7 +36,6 @@ from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 
@@ -95,7 +94,7 @@ def call_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     place = get_board_territory(request, slug)
     if request.method == "POST":
         accounts_rules.check_right(request.user, Right.DECIDE, territory_id=place.pk, theme_id=None)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         CallForm,
         save=lambda data: actions.create_call(territory=place, user=request.user, **data),
@@ -119,7 +118,7 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a call for interest with its application form."""
     call = _get_call_or_404(request, number)
     form = ApplicationForm(
-        form_actions.get_post_data(request),
+        form_pages.get_post_data(request),
         criteria=call.criteria,
         country=call.territory.country,
         visitor=guard_rules.get_visitor(request),
@@ -137,11 +136,11 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
             form_key=submitted["key"],
         )
 
-    is_sent = form_actions.run_form_action(form, send)
+    is_sent = form_pages.run_form_action(form, send)
     is_open = call.decided_at is None and call.closes_on >= clock.today()
     context = {"call": call, "form": form, "is_open": is_open, "is_sent": is_sent, "place": call.territory}
     context["must_prove"] = form.visitor.is_busy
-    status = 200 if is_sent else form_actions.get_form_status(form)
+    status = 200 if is_sent else form_pages.get_form_status(form)
     return page_cache.mark_private(layout.render_page(request, "mutual_aid/interest/call.html", context, status=status))
 
 
@@ -166,7 +165,7 @@ def score_applications(request: MemberRequest, number: int) -> HttpResponseBase:
         actions.save_scores(call=call, marks=marks, reasons=reasons, picked=picked)
         if "decide" in submitted:
             success_message = _("Decision saved. Each applicant is informed, with the reason.")
-            form_actions.run_with_message(request, success_message, lambda: actions.decide_call(call=call))
+            form_pages.run_with_message(request, success_message, lambda: actions.decide_call(call=call))
         else:
             messages.success(request, _("Your changes are saved."))
         return redirect(request.path)

@@ -13,13 +13,13 @@ from django.views.decorators.http import require_POST
 from boucle.during.mutual_aid.matching.actions import notes, reports, workflow
 from boucle.during.mutual_aid.models import Match
 from boucle.during.mutual_aid.policy.queries import find_help_phone
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import FlagField, IdField, TextField
 from boucle.foundation.core.forms import CommandForm
 from boucle.foundation.danger import detector
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 
@@ -67,7 +67,7 @@ def _run_match_command(request: HttpRequest, secret: str, kind: str) -> HttpResp
             "phone": find_help_phone(contribution.territory),
         }
         return layout.render_page(
-            request, "mutual_aid/matching/withheld.html", context, status=form_actions.STATUS_INVALID
+            request, "mutual_aid/matching/withheld.html", context, status=form_pages.STATUS_INVALID
         )
     except NotAllowedError as error:
         messages.error(request, str(error))

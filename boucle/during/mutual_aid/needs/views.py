@@ -19,14 +19,13 @@ from boucle.during.mutual_aid.needs import actions, paper
 from boucle.during.mutual_aid.needs.forms import RequestHelpForm, ReviseNeedForm, list_time_slots
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import downloads
+from boucle.foundation.core import downloads, form_pages
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.forms import VersionedForm
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.addresses.values import NO_ADDRESS
@@ -70,7 +69,7 @@ class NeedPages(HelpPages):
         time_slots = list_time_slots(own.moments)
         seen = queries.get_version(row)
         initial = {**extra, "text": row.text, "moments": time_slots, "seen": seen}
-        return ReviseNeedForm(form_actions.get_post_data(request), territory=row.territory, initial=initial)
+        return ReviseNeedForm(form_pages.get_post_data(request), territory=row.territory, initial=initial)
 
     def save_form(self, own: Need, form: ReviseNeedForm, by: rules.Principal) -> None:
         content = form.content(own.contribution.territory)
@@ -123,7 +122,7 @@ def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
         return response
     visitor = guard_rules.get_visitor(request)
     draft = request.POST.get("draft")  # text copied from a circle's note; it is posted to keep it out of the URL
-    data = form_actions.get_post_data(request) if draft is None else None
+    data = form_pages.get_post_data(request) if draft is None else None
     initial = {"text": draft or "", "commune": request.GET.get("commune", "")[:120]}
     form = RequestHelpForm(data, territory=territory, visitor=visitor, initial=initial)
 

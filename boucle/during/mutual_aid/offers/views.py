@@ -19,13 +19,12 @@ from boucle.during.mutual_aid.offers import actions
 from boucle.during.mutual_aid.offers.forms import EditOfferForm, OfferForm
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_pages
 from boucle.foundation.core.forms import CommandForm
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import queries
 from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.forms import VersionedForm
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 AVAILABILITY_COMMANDS = {"rest": actions.pause_offer, "enough": actions.stop_new_matches, "again": actions.resume_offer}
@@ -63,7 +62,7 @@ class OfferPages(HelpPages):
         moments = list_time_slots(own.moments)
         seen = queries.get_version(row)
         initial = {**values, "text": row.text, "moments": moments, "seen": seen}
-        return EditOfferForm(form_actions.get_post_data(request), initial=initial)
+        return EditOfferForm(form_pages.get_post_data(request), initial=initial)
 
 
 PAGES = OfferPages()
@@ -75,7 +74,7 @@ def create_offer(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Offer help, without an account."""
     territory = layout.enter_territory(request, slug)
     visitor = guard_rules.get_visitor(request)
-    form = OfferForm(form_actions.get_post_data(request), territory=territory, visitor=visitor)
+    form = OfferForm(form_pages.get_post_data(request), territory=territory, visitor=visitor)
 
     def save() -> ProposalResult:
         return actions.create_offer(

@@ -11,7 +11,7 @@ from boucle.during.mutual_aid.policy.queries import find_rules
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages
 
 
 @member_view("GET", "POST")
@@ -19,7 +19,7 @@ def edit_rules(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Edit the required verification levels and the automatically matched themes."""
     territory = get_board_territory(request, slug)
     accounts_rules.check_right(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         RulesForm,
         form_options={"rules": find_rules(territory), "country": territory.country},

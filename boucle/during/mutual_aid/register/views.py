@@ -5,7 +5,6 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
-from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
@@ -25,9 +24,8 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_pages
 from boucle.foundation.core.params import parse_int
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
 
 PAGE_SIZE = 100
@@ -74,7 +72,7 @@ def _render_register(request: MemberRequest, territory: Territory, form: ImportF
         "expiring": people.filter(confirmed_on__lt=clock.today() - REGISTER_RETENTION + EXPIRY_WARNING).count(),
         "can_decide": accounts_rules.can(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None),
     }
-    return render(request, "mutual_aid/register/register.html", context, status=form_actions.get_form_status(form))
+    return render(request, "mutual_aid/register/register.html", context, status=form_pages.get_form_status(form))
 
 
 def import_file(request: HttpRequest, territory: Territory, file: Any) -> dict[str, Any]:
@@ -109,32 +107,45 @@ def edit_person(request: MemberRequest, slug: str, number: int = 0) -> HttpRespo
     person = get_object_or_404(entries, pk=number) if number else RegisteredPerson(territory=territory)
     if number and "remove" in request.POST:
         accounts_rules.check_right(user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, _("Removed from the register."), lambda: actions.remove_person(person=person, user=user)
         )
         return redirect("mutual_aid:register", slug)
-    initial = (
-        {
-            **asdict(actions.to_listed_person(person)),
-            "phones": ", ".join(person.phones),
-            "location": person.contact.location,
-        }
-        if number
-        else {}
-    )
-    form = PersonForm(form_actions.get_post_data(request), territory=territory, initial=initial)
-    if form.is_valid():
-        listed = parser.ListedPerson(**form.cleaned_data)
-        if number:
-            actions.save_person(person=person, listed=listed, user=user)
+    return _serve_person_form(request, person)
+
+
+def _serve_person_form(request: MemberRequest, person: RegisteredPerson) -> HttpResponseBase:
+    user = request.user
+    territory = person.territory
+    initial = {}
+    if person.pk:
+        initial = asdict(actions.to_listed_person(person))
+        initial |= {"phones": ", ".join(person.phones), "location": person.contact.location}
+
+    def save(data: dict[str, Any]) -> None:
+        if person.pk:
+            actions.save_person(person=person, listed=parser.ListedPerson(**data), user=user)
         else:
-            actions.import_people(territory=territory, user=user, people=[listed])
-        messages.success(request, _("Saved in the register."))
-        return redirect("mutual_aid:register", slug)
-    actions.log_access(territory=territory, user=user, action=Access.VIEW, contacts=[person.contact] if number else [])
-    can_decide = accounts_rules.can(user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
-    context = {"place": territory, "form": form, "person": person if number else None, "can_decide": can_decide}
-    return render(request, "mutual_aid/register/person.html", context, status=form_actions.get_form_status(form))
+            actions.import_people(territory=territory, user=user, people=[parser.ListedPerson(**data)])
+
+    def disclose() -> dict[str, Any]:
+        if not person.pk:
+            return {"person": None}
+        actions.log_access(territory=territory, user=user, action=Access.VIEW, contacts=[person.contact])
+        return {"person": person}
+
+    return form_pages.form_page(
+        request,
+        PersonForm,
+        form_options={"territory": territory, "initial": initial},
+        save=save,
+        success=_("Saved in the register."),
+        next_url=reverse("mutual_aid:register", args=[territory.slug]),
+        template="mutual_aid/register/person.html",
+        get_context=disclose,
+        place=territory,
+        can_decide=accounts_rules.can(user, Right.DECIDE, territory_id=territory.pk, theme_id=None),
+    )
 
 
 @member_view("GET")

@@ -17,11 +17,11 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import TextField
 from boucle.foundation.core.forms import CommandForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.queries import select_granting_ids
@@ -68,7 +68,7 @@ def volunteer_detail(request: MemberRequest, reference: str) -> HttpResponseBase
     current_user.mark_if_read_only(request, row.territory_id, row.theme_id)
     layout.set_page_territory(request, row.territory)
     if request.method == "POST":
-        form_actions.run_with_message(request, _("Your changes are saved."), lambda: _run_command(request, offer))
+        form_pages.run_with_message(request, _("Your changes are saved."), lambda: _run_command(request, offer))
         return redirect("mutual_aid:volunteer", reference)
     contacts: list[Contact] = lifecycle_actions.access_contacts(contribution=row, reader=user)
     in_scope = accounts_queries.build_permission_filter(
@@ -92,7 +92,7 @@ def _run_command(request: MemberRequest, offer: Offer) -> None:
     match data["do"]:
         case "trust":
             actions.set_trust(
-                offer=offer, user=request.user, trust=form_actions.clean_or_refuse(TrustForm(request.POST))["trust"]
+                offer=offer, user=request.user, trust=form_pages.clean_or_refuse(TrustForm(request.POST))["trust"]
             )
         case "suspend":
             actions.suspend(offer=offer, user=request.user, reason=data["reason"])

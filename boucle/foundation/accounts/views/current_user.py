@@ -45,9 +45,12 @@ def member_view(*methods: str) -> Callable[[View], View]:
     "GET" also allows "HEAD". Annotate the view's request as `MemberRequest`. A view that accepts POST is closed to
     observers, unless `boucle.site.access.routes` says otherwise.
     """
-    allowed = [*methods, "HEAD"] if "GET" in methods else methods
     access = Access.MANAGE if "POST" in methods else Access.READ
-    return lambda view: declare(access, require_http_methods(allowed)(never_cache(login_required(view))))
+    return lambda view: declare(access, require_methods(*methods)(never_cache(login_required(view))))
+
+
+def require_methods(*methods: str) -> Callable[[View], View]:
+    return require_http_methods([*methods, "HEAD"] if "GET" in methods else methods)
 
 
 def declare(access: Access, view: View) -> View:

@@ -1,10 +1,11 @@
 """Views to send and accept invitations."""
 
+from typing import Any
+
 from allauth.account.utils import perform_login
-from django.contrib import messages
-from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
@@ -15,7 +16,8 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core.form_pages import get_form_status, get_post_data
+from boucle.foundation.core import form_pages
+from boucle.foundation.core.form_pages import get_post_data
 
 
 @member_view("GET", "POST")
@@ -27,14 +29,7 @@ def create_invitation(request: MemberRequest) -> HttpResponse:
     if own is None:
         raise PermissionDenied(_("Only a coordinator can invite."))
     form = forms.InviteForm(get_post_data(request), user=user, initial={"territory": own.territory.name})
-    if form.is_valid() and _submit_invitation(request, form):
-        messages.success(
-            request,
-            _("The invitation for %(email)s is created. Check below that its email is sent.") % form.cleaned_data,
-        )
-        return redirect("accounts:people")
-    context: dict[str, object] = {
-        "form": form,
+    context: dict[str, Any] = {
         "places": places.order_by("name", "code")[: forms.MAX_SUGGESTED_PLACES],
         "title": _("Invite somebody"),
         "lede": _(
@@ -45,21 +40,20 @@ def create_invitation(request: MemberRequest) -> HttpResponse:
     }
     if rules.can(user, Right.SEE, territory_id=own.territory_id, theme_id=None):
         context |= {"territory": own.territory, "candidates": queries.list_uninvited(own.territory, user)}
-    return render(request, "accounts/invite.html", context, status=get_form_status(form))
+    created = _("The invitation for %(email)s is created. Check below that its email is sent.")
 
-
-def _submit_invitation(request: HttpRequest, form: forms.InviteForm) -> bool:
-    try:
-        actions.invite(
-            by=current_user.get_member(request),
-            email=form.cleaned_data["email"],
-            offer=form.build_offer(),
-            phone=form.cleaned_data["phone"],
-            name=form.cleaned_data["name"],
-        )
-    except ValidationError as error:
-        form.add_error("email", forms.list_error_messages(error))
-    return not form.errors
+    return form_pages.form_page(
+        request,
+        form,
+        save=lambda data: actions.invite(
+            by=user, email=data["email"], offer=form.build_offer(), phone=data["phone"], name=data["name"]
+        ),
+        success=lambda _invitation: created % form.cleaned_data,
+        next_url=reverse("accounts:people"),
+        error_field="email",
+        template="accounts/invite.html",
+        **context,
+    )
 
 
 @never_cache
@@ -82,31 +76,40 @@ def invitation_detail(request: HttpRequest, secret: str) -> HttpResponse:
 def _accept_as_member(request: HttpRequest, invitation: Invitation) -> HttpResponse:
     user = current_user.get_member(request)
     phone = user.phone or queries.get_invitee_details(invitation)["phone"]
-    form = forms.PhoneForm(get_post_data(request), initial={"phone": phone})
-    context = _build_context(invitation) | {"form": form}
-    if form.is_valid():
-        actions.update_profile(user=user, name=user.name, phone=form.cleaned_data["phone"] or phone)
+    context = _build_context(invitation)
+
+    def accept(data: dict[str, Any]) -> None:
+        actions.update_profile(user=user, name=user.name, phone=data["phone"] or phone)
         actions.accept_invitation(invitation_id=invitation.pk, user=user)
-        messages.success(request, _("This scope has been assigned to you."))
-        return redirect("moderation:queue" if context["joined_group"] else "accounts:account")
-    return render(request, "accounts/invitation.html", context, status=get_form_status(form))
+
+    return form_pages.form_page(
+        request,
+        forms.PhoneForm,
+        form_options={"initial": {"phone": phone}},
+        save=accept,
+        success=_("This scope has been assigned to you."),
+        next_url=reverse("moderation:queue" if context["joined_group"] else "accounts:account"),
+        template="accounts/invitation.html",
+        get_context=lambda: context,
+    )
 
 
 def sign_up(request: HttpRequest, invitation: Invitation, *, needs_password: bool) -> HttpResponse:
     known = queries.get_invitee_details(invitation)
-    form = forms.JoinForm(get_post_data(request), email=invitation.email, needs_password=needs_password, initial=known)
-    if form.is_valid():
-        data = form.cleaned_data
-        user = actions.sign_up_with_invitation(
+    return form_pages.form_page(
+        request,
+        forms.JoinForm,
+        form_options={"email": invitation.email, "needs_password": needs_password, "initial": known},
+        save=lambda data: actions.sign_up_with_invitation(
             invitation_id=invitation.pk,
             name=data["name"],
             password=data["password"] or None,
             phone=data["phone"] or known["phone"],
-        )
-        response: HttpResponse = perform_login(request, user, email_verification="none")
-        return response
-    context = _build_context(invitation) | {"form": form}
-    return render(request, "accounts/join.html", context, status=get_form_status(form))
+        ),
+        next_url=lambda user: perform_login(request, user, email_verification="none"),
+        template="accounts/join.html",
+        get_context=lambda: _build_context(invitation),
+    )
 
 
 def _build_context(invitation: Invitation) -> dict[str, object]:

@@ -8,7 +8,9 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts import actions, forms, rules
-from boucle.foundation.core.form_pages import get_form_status, get_post_data
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import form_pages
+from boucle.foundation.core.form_pages import get_post_data
 
 
 @never_cache
@@ -25,14 +27,21 @@ def sign_in_by_link(request: HttpRequest, secret: str) -> HttpResponse:
         needs_password=is_first_administrator and not link_user.has_usable_password(),  # email is not set up yet
         initial={"name": link_user.name, "phone": link_user.phone},
     )
-    if not form.is_valid():
-        return render(request, "accounts/link.html", {"member": link_user, "form": form}, status=get_form_status(form))
-    data = form.cleaned_data
-    user = actions.redeem_sign_in_link(
-        secret=secret, name=data["name"], password=data["password"] or None, phone=data["phone"]
+
+    def sign_in(user: User | None) -> HttpResponse:
+        if user is None:
+            return render(request, "accounts/link_closed.html", status=410)
+        next_url = reverse("site:setup") if is_first_administrator else None
+        response: HttpResponse = perform_login(request, user, email_verification="none", redirect_url=next_url)
+        return response
+
+    return form_pages.form_page(
+        request,
+        form,
+        save=lambda data: actions.redeem_sign_in_link(
+            secret=secret, name=data["name"], password=data["password"] or None, phone=data["phone"]
+        ),
+        next_url=sign_in,
+        template="accounts/link.html",
+        member=link_user,
     )
-    if user is None:
-        return render(request, "accounts/link_closed.html", status=410)
-    next_url = reverse("site:setup") if is_first_administrator else None
-    response: HttpResponse = perform_login(request, user, email_verification="none", redirect_url=next_url)
-    return response

@@ -1,18 +1,20 @@
 """Coordinators' views of members, their scopes (rights on a territory and theme) and pending invitations."""
 
+from typing import Any
+
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.core.paginator import Paginator
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import actions, forms, queries, rules
 from boucle.foundation.accounts.models import Invitation, Scope
-from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock
-from boucle.foundation.core.form_pages import get_form_status, get_post_data
+from boucle.foundation.core import clock, form_pages
+from boucle.foundation.core.errors import NotAllowedError
 
 PAGE_SIZE = 100
 
@@ -46,24 +48,26 @@ def edit_scope(request: MemberRequest, number: int) -> HttpResponse:
         actions.remove_scope(by=user, scope=scope)
         messages.success(request, _("The scope has been removed."))
         return redirect("accounts:people")
-    form = forms.RightsForm(get_post_data(request), initial=forms.RightsForm.build_initial(scope))
-    if form.is_valid() and _submit_rights(request, scope, form):
-        messages.success(request, _("The rights have changed."))
-        return redirect("accounts:people")
     has_others = queries.list_coordinated_scopes(user).filter(user=scope.user).count() > 1
-    context = {"form": form, "scope": scope, "may_remove": has_others and rules.can_remove_scope(user, scope)}
-    return render(request, "accounts/scope.html", context, status=get_form_status(form))
 
+    def save(data: dict[str, Any]) -> None:
+        try:
+            actions.update_scope(by=user, scope=scope, rights=frozenset(data["rights"]), is_deputy=data["is_deputy"])
+        except PermissionDenied as error:
+            raise NotAllowedError(str(error)) from error
 
-def _submit_rights(request: HttpRequest, scope: Scope, form: forms.RightsForm) -> bool:
-    rights = frozenset(form.cleaned_data["rights"])
-    is_deputy = form.cleaned_data["is_deputy"]
-    try:
-        actions.update_scope(by=current_user.get_member(request), scope=scope, rights=rights, is_deputy=is_deputy)
-    except (PermissionDenied, ValidationError) as error:
-        form.add_error("rights", forms.list_error_messages(error))
-        return False
-    return True
+    return form_pages.form_page(
+        request,
+        forms.RightsForm,
+        form_options={"initial": forms.RightsForm.build_initial(scope)},
+        save=save,
+        success=_("The rights have changed."),
+        next_url=reverse("accounts:people"),
+        error_field="rights",
+        template="accounts/scope.html",
+        scope=scope,
+        may_remove=has_others and rules.can_remove_scope(user, scope),
+    )
 
 
 @member_view("POST")

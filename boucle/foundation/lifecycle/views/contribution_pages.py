@@ -12,14 +12,14 @@ from django.utils.decorators import method_decorator
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.foundation.core import ids, page_cache
+from boucle.foundation.core import form_pages, ids, page_cache
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions, queries, rules
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import blank_forms, form_actions
+from boucle.foundation.lifecycle.views import blank_forms
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.views import layout
 
@@ -84,19 +84,13 @@ class ContributionPages(ABC):
         `write` may return a response to show an intermediate step. `context` holds `title`, `back`, `back_label` and
         whatever the kind's template needs.
         """
-        if not form.is_bound:
-            return self.render_form(request, form, context)
-        guard_actions.record_submission(network=form.visitor.network)
-        if not form.is_valid():
-            return self.render_form(request, form, context, status=form.error_status)
-        try:
-            result = write()
-        except rules.NotAllowedError as error:
-            form.add_error(None, str(error))
-            return self.render_form(request, form, context, status=form_actions.STATUS_INVALID)
-        if isinstance(result, HttpResponse):
-            return result
-        return self.render_receipt(request, result, {**context, "has_email": bool(form.cleaned_data["email"])})
+        if form.is_bound:
+            guard_actions.record_submission(network=form.visitor.network)
+        if not (saved := form_pages.run_form_action(form, write)):
+            return self.render_form(request, form, context, status=form_pages.get_form_status(form))
+        if isinstance(saved.result, HttpResponse):
+            return saved.result
+        return self.render_receipt(request, saved.result, {**context, "has_email": bool(form.cleaned_data["email"])})
 
     def render_form(
         self, request: HttpRequest, form: GuardedForm, context: dict[str, Any], *, status: int = 200
@@ -209,7 +203,7 @@ class ContributionPages(ABC):
             **self.get_extra_context(own),
         }
         return self.render_with_row(
-            request, "follow", own, secret, context, status=form_actions.STATUS_CONFLICT if error_message else 200
+            request, "follow", own, secret, context, status=form_pages.STATUS_CONFLICT if error_message else 200
         )
 
     def list_history(self, contribution: Contribution) -> list[queries.HistoryEntry]:
@@ -229,14 +223,14 @@ class ContributionPages(ABC):
             return redirect(self.build_private_path(secret))
 
         def render_form() -> HttpResponse:
-            status = form_actions.get_form_status(form)
-            if status == form_actions.STATUS_CONFLICT:
+            status = form_pages.get_form_status(form)
+            if status == form_pages.STATUS_CONFLICT:
                 form.set_seen_version(queries.get_version(contribution))
             return self.render_with_row(
                 request, "revise", own, secret, {"form": form, **self.get_extra_context(own)}, status=status
             )
 
-        return form_actions.form_page(
+        return form_pages.form_page(
             request,
             form,
             save=lambda _data: self.save_form(own, form, by),

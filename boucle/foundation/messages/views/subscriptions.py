@@ -1,15 +1,18 @@
 """Subscribe, confirm and unsubscribe, without an account."""
 
+from typing import Any
+
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import render
+from django.urls import reverse
 from django.utils import translation
 from django.utils.translation import gettext as _
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.guard import actions as guard_actions
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions, queries
 from boucle.foundation.messages.enums import MAX_REQUESTS_PER_HOUR, Frequency
 from boucle.foundation.messages.forms import SubscriptionForm
@@ -23,18 +26,23 @@ METHODS = ["GET", "HEAD", "POST"]
 def subscribe(request: HttpRequest, slug: str) -> HttpResponse:
     """Subscribe by email; the response does not reveal whether the address is already known."""
     territory = layout.enter_territory(request, slug)
-    data = form_actions.get_post_data(request)
+    data = form_pages.get_post_data(request)
     form = SubscriptionForm(data, territory=territory, initial={"theme": request.GET.get("theme", "")[:40]})
-    if form.is_valid():
+
+    def save(data: dict[str, Any]) -> None:
         if not guard_actions.allow_request(request, scope="subscribe", limit=MAX_REQUESTS_PER_HOUR):
-            form.add_error(None, _("Too many requests came from your network this hour. Try again later."))
-        else:
-            if not form.cleaned_data["website"]:
-                _submit_subscription(form)
-            return redirect("messages:subscription_pending", slug=slug)
-    return page_cache.mark_private(
-        render(request, "messages/subscribe.html", {"form": form}, status=422 if form.errors else 200)
+            raise NotAllowedError(_("Too many requests came from your network this hour. Try again later."))
+        if not data["website"]:
+            _submit_subscription(form)
+
+    response = form_pages.form_page(
+        request,
+        form,
+        save=save,
+        next_url=reverse("messages:subscription_pending", args=[slug]),
+        template="messages/subscribe.html",
     )
+    return page_cache.mark_private(response)
 
 
 def _submit_subscription(form: SubscriptionForm) -> None:

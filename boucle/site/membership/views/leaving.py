@@ -12,8 +12,7 @@ from boucle.before.town.records.queries import find_town_hall
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, downloads, formatting
-from boucle.foundation.core.form_pages import form_page
-from boucle.foundation.lifecycle.views.form_actions import run_with_message
+from boucle.foundation.core.form_pages import form_page, run_with_message
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory

@@ -8,9 +8,9 @@ from django.utils.translation import gettext as _
 from boucle.before.town import views as town_views
 from boucle.foundation.accounts.views import administrator
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import LineField, ListField
 from boucle.foundation.core.forms import ButtonForm
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.enums import Dataset, Level
 from boucle.foundation.territories.models import Territory
 from boucle.site.setup.datasets import queries
@@ -69,6 +69,6 @@ def _request_load(request: HttpRequest, dataset: Dataset, commune: Territory | N
     elif file and (file.size or 0) > MAX_FILE_BYTES:
         messages.error(request, _("The file is larger than %(size)d MB.") % {"size": MAX_FILE_BYTES // 10**6})
     else:
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, "", lambda: queue.request_load(dataset=dataset, file=file, commune=commune)
         )

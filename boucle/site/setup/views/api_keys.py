@@ -13,9 +13,9 @@ from boucle.commons.opendata.models import ApiKey
 from boucle.commons.opendata.rules import ImportRefusedError
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.administrator import administrator_required
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import LineField, TextField
 from boucle.foundation.core.forms import ButtonForm
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
 
 
@@ -44,12 +44,15 @@ def key_list(request: HttpRequest) -> HttpResponse:
         with suppress(ImportRefusedError):  # already revoked
             keys.revoke_key(name=name)
         return redirect("site:api_keys")
-    form = KeyForm(form_actions.get_post_data(request))
-    secret = ""
-    if form.is_valid():
-        try:
-            form, secret = KeyForm(), keys.create_key(by=current_user.get_member(request), **form.cleaned_data)
-        except ImportRefusedError as error:
-            form.add_error("name", str(error))
-    context = {"form": form, "secret": secret, "keys": ApiKey.objects.select_related("territory")}
-    return render(request, "site/setup/api_keys.html", context, status=form_actions.get_form_status(form))
+    template = "site/setup/api_keys.html"
+    listed = ApiKey.objects.select_related("territory")
+
+    return form_pages.form_page(
+        request,
+        KeyForm,
+        save=lambda data: keys.create_key(by=current_user.get_member(request), **data),
+        next_url=lambda secret: render(request, template, {"form": KeyForm(), "secret": secret, "keys": listed}),
+        error_field="name",
+        template=template,
+        keys=listed,
+    )

@@ -16,8 +16,8 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.administrator import administrator_required
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.server.actions import mail_check
@@ -108,9 +108,9 @@ PAGES = {
 def edit_settings(request: HttpRequest, key: str) -> HttpResponse:
     """Edit one group of site-wide settings."""
     page = or_404(PAGES.get(key))
-    form = page.form_class(form_actions.get_post_data(request), request.FILES or None)
+    form = page.form_class(form_pages.get_post_data(request), request.FILES or None)
     is_generic = key == "sms" and backends.get_backend_name() in ("generic", "kannel")
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: save_settings(values=form.get_values()),

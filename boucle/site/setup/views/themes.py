@@ -11,8 +11,8 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.views.administrator import administrator_required
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.icons import THEME_ICONS
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.actions import themes
 from boucle.foundation.situations.models import Theme
 
@@ -53,10 +53,10 @@ def edit_themes(request: HttpRequest, slug: str = "") -> HttpResponse:
     """List the themes and add one, or edit or delete the theme `slug`."""
     theme = get_object_or_404(Theme, slug=slug) if slug else None
     if theme and "delete" in request.POST:
-        form_actions.run_with_message(request, _("The theme is deleted."), lambda: themes.delete_theme(theme=theme))
+        form_pages.run_with_message(request, _("The theme is deleted."), lambda: themes.delete_theme(theme=theme))
         return redirect("site:themes")
-    form = ThemeForm(form_actions.get_post_data(request), instance=theme)
-    return form_actions.form_page(
+    form = ThemeForm(form_pages.get_post_data(request), instance=theme)
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: themes.save_theme(theme=form.instance),

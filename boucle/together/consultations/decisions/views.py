@@ -15,11 +15,10 @@ from django.utils.translation import gettext_lazy
 from boucle.before.plans.notes import rules as notes_rules
 from boucle.before.plans.notes.views import proposal
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_pages
 from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.core.formatting import format_euros
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.budget import presentation, results
 from boucle.together.consultations.budget import queries as budget_queries
 from boucle.together.consultations.decisions import actions, queries
@@ -119,7 +118,7 @@ def decision_page(request: MemberRequest, reference: str) -> HttpResponseBase:
             request, consultation, "facilitate/decision", context, status=409 if request.method == "POST" else 200
         )
     form = DecisionForm(
-        form_actions.get_post_data(request),
+        form_pages.get_post_data(request),
         items=queries.list_decidable_items(consultation),
         initial=_build_initial(consultation),
         budget=results.compute_budget(consultation).budget if budget_queries.needs_cost(consultation) else None,

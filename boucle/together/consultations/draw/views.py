@@ -6,8 +6,8 @@ from django.urls import reverse
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.draw import actions
 from boucle.together.consultations.draw import files as draw_files
 from boucle.together.consultations.draw.forms import DrawForm
@@ -20,13 +20,13 @@ from boucle.together.consultations.views.facilitate import layout
 def draw_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List a consultation's draws and request a new one. The same files and seed give the same draw."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
-    form = DrawForm(form_actions.get_post_data(request), request.FILES or None, initial={"seed": consultation.seed})
+    form = DrawForm(form_pages.get_post_data(request), request.FILES or None, initial={"seed": consultation.seed})
 
     def render_form() -> HttpResponse:
         context = {"form": form, "draws": draw_files.list_draws(consultation)}
         return layout.render_page(request, consultation, "facilitate/draw", context)
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: _queue_draw_from_form(consultation, user, form),

@@ -13,10 +13,10 @@ from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.consent import rules as consent_rules
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, Group, Panellist
@@ -109,9 +109,9 @@ def panel_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List the panellists and handle the form that invites another."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     form = InviteForm(
-        form_actions.get_post_data(request), consultation=consultation, initial={"group": request.GET.get("group")}
+        form_pages.get_post_data(request), consultation=consultation, initial={"group": request.GET.get("group")}
     )
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: _invite_from_form(consultation, user, form),
@@ -189,7 +189,7 @@ def add_group(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Add a stakeholder group."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     form = GroupForm(request.POST)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: setup_consultation.add_group(consultation=consultation, user=user, **data),
@@ -205,7 +205,7 @@ def remove_panellist(request: MemberRequest, reference: str, number: int) -> Htt
     consultation, user = layout.get_facilitated_or_404(request, reference)
     panellist = get_object_or_404(turnout.list_panel(consultation, None), pk=number)
     message = _("This person will receive no more emails. Their answers are kept.")
-    form_actions.run_with_message(request, message, lambda: actions.remove_panellist(panellist=panellist, user=user))
+    form_pages.run_with_message(request, message, lambda: actions.remove_panellist(panellist=panellist, user=user))
     return layout.redirect_to_route("panel", consultation)
 
 
@@ -219,7 +219,7 @@ def renew_panellist_code(request: MemberRequest, reference: str, number: int) ->
     message = _("An email with another link is queued. Earlier links still work.")
     if consultation.opened_at is None:
         message = _("Another link is sent when the first round opens.")
-    form_actions.run_with_message(request, message, lambda: actions.issue_extra_code(panellist=panellist, user=user))
+    form_pages.run_with_message(request, message, lambda: actions.issue_extra_code(panellist=panellist, user=user))
     return layout.redirect_to_route("panel", consultation)
 
 

@@ -13,9 +13,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_pages
 from boucle.foundation.lifecycle.rules import Principal
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.ballots import queries as ballots_queries
 from boucle.together.consultations.delphi import verdicts
 from boucle.together.consultations.enums import Stage
@@ -98,8 +97,8 @@ def round_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     consultation, user = layout.get_facilitated_or_404(request, reference)
     all_rounds = list(consultation.rounds.all())
     planned = next((round_ for round_ in all_rounds if round_.opened_at is None), None)
-    form = _build_round_form(consultation, all_rounds, planned, form_actions.get_post_data(request))
-    return form_actions.form_page(
+    form = _build_round_form(consultation, all_rounds, planned, form_pages.get_post_data(request))
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: _save_round_from_form(consultation, user, planned, form),
@@ -162,7 +161,7 @@ def open_round(request: MemberRequest, reference: str, number: int) -> HttpRespo
     consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = get_object_or_404(consultation.rounds, number=number)
     message = _("Round %(number)s is open.") % {"number": number}
-    form_actions.run_with_message(request, message, lambda: rounds.open_round(round=round_, by=Principal(user=user)))
+    form_pages.run_with_message(request, message, lambda: rounds.open_round(round=round_, by=Principal(user=user)))
     return layout.redirect_to_route("rounds", consultation)
 
 
@@ -179,7 +178,7 @@ def extend_round(request: MemberRequest, reference: str, number: int) -> HttpRes
             request, consultation, all_rounds, _build_round_form(consultation, all_rounds, None, None), end_form=form
         )
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: schedule.extend_round(round=round_, user=user, **data),
@@ -195,7 +194,7 @@ def close_round(request: MemberRequest, reference: str, number: int) -> HttpResp
     consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = get_object_or_404(consultation.rounds, number=number)
     message = _("Round %(number)s is closed: it no longer accepts answers.") % {"number": number}
-    form_actions.run_with_message(request, message, lambda: rounds.close_round(round=round_, by=Principal(user=user)))
+    form_pages.run_with_message(request, message, lambda: rounds.close_round(round=round_, by=Principal(user=user)))
     return layout.redirect_to_route("rounds", consultation)
 
 
@@ -205,7 +204,7 @@ def close_consultation(request: MemberRequest, reference: str) -> HttpResponseBa
     consultation, user = layout.get_facilitated_or_404(request, reference)
     if request.method == "POST":
         message = _("The consultation is closed: its results are public.")
-        done = form_actions.run_with_message(
+        done = form_pages.run_with_message(
             request, message, lambda: rounds.close_consultation(consultation=consultation, by=Principal(user=user))
         )
         return layout.redirect_to_route("facilitate" if done else "rounds", consultation)

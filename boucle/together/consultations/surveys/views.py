@@ -13,12 +13,11 @@ from django.views.decorators.http import require_safe
 from boucle.commons.imports.views import Undo, import_page
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import csv_writer, downloads
-from boucle.foundation.core.form_pages import form_page
+from boucle.foundation.core.form_pages import form_page, run_with_message
 from boucle.foundation.core.forms import CommandForm
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.documents.responses import send_document
-from boucle.foundation.lifecycle.views.form_actions import run_with_message
 from boucle.foundation.situations.views import layout as situations_layout
 from boucle.together.consultations.models import Survey, SurveyQuestion
 from boucle.together.consultations.surveys import actions, exports, forms, queries

@@ -11,9 +11,9 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.actors.models import Relation, Stakeholder
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.documents.responses import send_document
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
 from boucle.together.directory.mapping import actions, contacts, exports, forms, queries
 from boucle.together.directory.views.base import enter_coordinated_territory
@@ -47,7 +47,7 @@ def map_links(request: MemberRequest, slug: str) -> HttpResponse:
         page = Paginator(context["found"].relations, PAGE_SIZE).get_page(request.GET.get("page"))
         return {**context, "page": page, "figure": queries.build_figure(context["found"])}
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.RelationForm,
         form_options={"territory": territory, "initial": {"source": request.GET.get("source")}},
@@ -63,7 +63,7 @@ def map_links(request: MemberRequest, slug: str) -> HttpResponse:
 def remove_link(request: MemberRequest, slug: str, number: int) -> HttpResponse:
     """Remove a link between two mapped actors."""
     row = get_object_or_404(Relation, pk=number, source__territory=enter_coordinated_territory(request, slug))
-    form_actions.run_with_message(request, _("Link removed."), lambda: actions.delete_entry(row=row, user=request.user))
+    form_pages.run_with_message(request, _("Link removed."), lambda: actions.delete_entry(row=row, user=request.user))
     return redirect("directory:map_links", slug)
 
 
@@ -76,7 +76,7 @@ def edit_actor(request: MemberRequest, slug: str, number: int | None = None) -> 
     wanted = {"actor": row} if row else {"actor": None, "pk": parse_int(request.GET.get("contact"), None)}
     contact = contacts.select_contacts(territory).filter(**wanted).first()
     initial = {"role": request.GET.get("role"), "name": contact and contacts.format_name(contact)}
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.StakeholderForm,
         form_options={"instance": row, "initial": None if row else initial, "has_contact": bool(contact)},
@@ -97,7 +97,7 @@ def edit_actor(request: MemberRequest, slug: str, number: int | None = None) -> 
 def remove_actor(request: MemberRequest, slug: str, number: int) -> HttpResponse:
     """Remove an actor and their links from the map, after confirmation."""
     row = _get_stakeholder(request, slug, number)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         Form,
         save=lambda data: actions.delete_entry(row=row, user=request.user),
@@ -116,7 +116,7 @@ def record_consent(request: MemberRequest, slug: str, number: int) -> HttpRespon
     """Record a mapped actor's consent, and create their profile in the directory."""
     row = _get_stakeholder(request, slug, number)
     back = reverse("directory:map_actor", args=[slug, number])
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.ConsentForm,
         save=lambda data: actions.record_consent(
@@ -134,7 +134,7 @@ def record_consent(request: MemberRequest, slug: str, number: int) -> HttpRespon
 def record_withdrawal(request: MemberRequest, slug: str, number: int) -> HttpResponse:
     """Record that a mapped actor withdraws their consent, and unpublish their profile."""
     row = _get_stakeholder(request, slug, number)
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         _("The profile is no longer public."),
         lambda: actions.record_withdrawal(stakeholder=row, user=request.user),

@@ -6,12 +6,12 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.actors.queries import lookups
+from boucle.foundation.core import form_pages
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
@@ -32,7 +32,7 @@ def record_submission(request: HttpRequest) -> tuple[guard_rules.Visitor, QueryD
     visitor = guard_rules.get_visitor(request)
     if request.method == "POST":
         guard_actions.record_submission(network=visitor.network)
-    return visitor, form_actions.get_post_data(request)
+    return visitor, form_pages.get_post_data(request)
 
 
 def find_subject(request: HttpRequest) -> Contribution | None:

@@ -1,5 +1,7 @@
 """Public pages of the directory: an actor's profile, their map card, how to meet them, and the network chart."""
 
+from typing import Any
+
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.template.loader import render_to_string
@@ -10,9 +12,9 @@ from django.views.decorators.http import require_http_methods, require_safe
 from boucle.commons.maps.queries import static_map
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.actors.queries import lookups
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.views import layout
 from boucle.together.directory.forms.requests import PrivateLinkForm
 from boucle.together.directory.queries import charts, detail
@@ -61,21 +63,30 @@ def start_meeting_request(request: HttpRequest, reference: str) -> HttpResponseB
     actor = base.get_visible_actor(request, reference)
     if not actor.contribution.is_public:
         raise Http404
-    form = PrivateLinkForm(form_actions.get_post_data(request))
+    form = PrivateLinkForm(form_pages.get_post_data(request))
     about = base.find_subject(request)
     query = f"?about={about.reference}" if about else ""
-    if form.is_valid():
-        if lookups.find_by_contribution(lifecycle_queries.find_by_secret(form.secret)) is not None:
-            return redirect(reverse("directory:ask_to_meet", args=[form.secret, actor.contribution.reference]) + query)
-        form.add_error("link", _("This link is not valid. Copy it in full, as it was shown or emailed to you."))
-    own_actors = [
-        candidate
-        for candidate in lookups.list_user_actors(current_user.get_member_or_none(request))
-        if candidate.pk != actor.pk
-    ]
-    context = {"actor": actor, "row": actor.contribution, "form": form, "mine": own_actors, "query": query}
-    status = form_actions.get_form_status(form)
-    return page_cache.mark_private(layout.render_page(request, "directory/meet.html", context, status=status))
+    own_actors = lookups.list_user_actors(current_user.get_member_or_none(request))
+
+    def find_secret(_data: dict[str, Any]) -> str:
+        if lookups.find_by_contribution(lifecycle_queries.find_by_secret(form.secret)) is None:
+            raise NotAllowedError(_("This link is not valid. Copy it in full, as it was shown or emailed to you."))
+        return form.secret
+
+    response = form_pages.form_page(
+        request,
+        form,
+        save=find_secret,
+        next_url=lambda secret: reverse("directory:ask_to_meet", args=[secret, actor.contribution.reference]) + query,
+        error_field="link",
+        template="directory/meet.html",
+        renderer=layout.render_page,
+        actor=actor,
+        row=actor.contribution,
+        mine=[each for each in own_actors if each.pk != actor.pk],
+        query=query,
+    )
+    return page_cache.mark_private(response)
 
 
 @require_safe

@@ -11,10 +11,9 @@ from django.views.decorators.http import require_http_methods, require_safe
 from boucle.foundation.actors.actions import meetings
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.actors.queries import lookups, suggestions
-from boucle.foundation.core import text
+from boucle.foundation.core import form_pages, text
 from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle import rules
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 from boucle.together.directory.agreement import build_agreement
@@ -60,7 +59,7 @@ def request_meeting(
         )
 
     message = _("Your message to %(name)s is queued. If they accept, each of you gets the other’s address.")
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=send,

@@ -18,10 +18,10 @@ from boucle.foundation.accounts.views import current_user
 from boucle.foundation.actors.actions import consent
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.actors.queries import lookups
+from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages, require_form_methods
 from boucle.foundation.situations.views import layout
 from boucle.together.directory.forms import actor as directory_actor
@@ -63,7 +63,7 @@ class ActorPages(ContributionPages):
             **directory_actor.build_initial(lifecycle_queries.get_latest_content(contribution), territory),
             "seen": lifecycle_queries.get_version(contribution),
         }
-        return directory_actor.ReviseForm(form_actions.get_post_data(request), territory=territory, initial=initial)
+        return directory_actor.ReviseForm(form_pages.get_post_data(request), territory=territory, initial=initial)
 
     def save_form(self, own: Actor, form: directory_actor.ReviseForm, by: rules.Principal) -> None:
         form_data = form.cleaned_data
@@ -114,5 +114,5 @@ def set_sharing(request: HttpRequest, actor: Actor, by: rules.Principal, secret:
         if is_shared
         else _("Your page is no longer published as open data.")
     )
-    form_actions.run_with_message(request, done, lambda: consent.set_sharing(actor=actor, is_shared=is_shared, by=by))
+    form_pages.run_with_message(request, done, lambda: consent.set_sharing(actor=actor, is_shared=is_shared, by=by))
     return redirect("directory:follow", secret)

@@ -8,10 +8,10 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.actors.actions import submission
+from boucle.foundation.core import form_pages
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import ProposalResult
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.together.directory.forms.actor import SubmitActorForm
 from boucle.together.directory.views.private import PAGES
@@ -24,7 +24,7 @@ def submit_actor(request: HttpRequest, slug: str) -> HttpResponseBase:
     territory = layout.enter_territory(request, slug)
     visitor = guard_rules.get_visitor(request)
     initial = {"who": request.GET.get("who", "")}
-    form = SubmitActorForm(form_actions.get_post_data(request), territory=territory, visitor=visitor, initial=initial)
+    form = SubmitActorForm(form_pages.get_post_data(request), territory=territory, visitor=visitor, initial=initial)
 
     def save() -> ProposalResult:
         return submission.submit_actor(

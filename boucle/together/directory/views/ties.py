@@ -8,9 +8,8 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.foundation.actors.actions import ties
 from boucle.foundation.actors.models import Actor, Tie
-from boucle.foundation.core import text
+from boucle.foundation.core import form_pages, text
 from boucle.foundation.lifecycle import rules
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.together.directory.forms.requests import TieRequestForm
 from boucle.together.directory.queries import private
@@ -40,7 +39,7 @@ def request_tie(request: HttpRequest, actor: Actor, other: Actor, by: rules.Prin
     """Ask another actor to confirm a working relationship."""
     visitor, form_data = base.record_submission(request)
     form = TieRequestForm(form_data, visitor=visitor)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: ties.request_tie(
@@ -62,7 +61,7 @@ def end_tie(request: HttpRequest, actor: Actor, by: rules.Principal, secret: str
     """End a tie, or cancel its request."""
     row = Tie.objects.filter(pk=tie).first()
     if row is not None:
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, _("Done: this tie is no longer shown."), lambda: ties.end_tie(tie=row, actor=actor, by=by)
         )
     return redirect("directory:follow", secret)

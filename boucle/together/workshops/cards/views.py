@@ -14,10 +14,9 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.params import parse_int
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
 from boucle.together.workshops.cards import forms
 from boucle.together.workshops.cards.actions import conversion, projects, sheets
@@ -40,7 +39,7 @@ def card_detail(request: MemberRequest, reference: str, number: int) -> HttpResp
     if card is None:
         raise Http404
     form = _build_sheet_form(request, board, card, user) if card.step.type == StepType.MODELS else None
-    if form is not None and form_actions.run_form_action(form, lambda: _save_sheet(form, card, user)):
+    if form is not None and form_pages.run_form_action(form, lambda: _save_sheet(form, card, user)):
         messages.success(request, _("Your changes are saved."))
         return redirect(access.build_dashboard_url(workshop, card.step.number))
     context = steps_context.build_step_context(board, card.step) | {
@@ -54,7 +53,7 @@ def card_detail(request: MemberRequest, reference: str, number: int) -> HttpResp
         "plan_changes": [change for change in lineage_queries.list_plan_changes(workshop) if change.card == card],
     }
     return render(
-        request, "workshops/cards/detail.html", context, status=form_actions.get_form_status(form) if form else 200
+        request, "workshops/cards/detail.html", context, status=form_pages.get_form_status(form) if form else 200
     )
 
 
@@ -62,7 +61,7 @@ def _build_sheet_form(request: HttpRequest, board: Board, card: Card, user: User
     quotes = [quote for theme in lineage_queries.list_themes(board.workshop, user) for quote in theme.quotes]
     chosen = lineage_queries.load_quotes([card])[card.pk]
     return forms.ModelSheetForm(
-        form_actions.get_post_data(request), request.FILES or None, card=card, quotes=quotes, chosen=chosen
+        form_pages.get_post_data(request), request.FILES or None, card=card, quotes=quotes, chosen=chosen
     )
 
 
@@ -86,7 +85,7 @@ def edit_project(request: MemberRequest, reference: str, number: int) -> HttpRes
         return redirect("workshops:lead", reference)
     sheet = _find_sheet(board, step, card)
     verdict = board.verdicts.get(sheet.pk) if sheet else None
-    form = forms.ConfirmProjectForm(form_actions.get_post_data(request), step=step, card=card, verdict=verdict)
+    form = forms.ConfirmProjectForm(form_pages.get_post_data(request), step=step, card=card, verdict=verdict)
 
     def save() -> None:
         projects.confirm_project(step=step, user=user, edit=form.build_edit(), owner=form.cleaned_data["owner"])
@@ -112,7 +111,7 @@ def draft_project(request: HttpRequest, code: str, number: int) -> HttpResponseB
         or (card and card.step.began_at is None and card not in board.list_inputs(step))
     ):
         return redirect(home)
-    form = forms.ProjectForm(form_actions.get_post_data(request), step=step, card=card)
+    form = forms.ProjectForm(form_pages.get_post_data(request), step=step, card=card)
 
     def save() -> None:
         projects.draft_project(step=step, participant=participant, edit=form.build_edit())
@@ -147,12 +146,12 @@ def _find_sheet(board: Board, step: Step, card: Card | None) -> Card | None:
 def _handle_project_form(
     request: HttpRequest, form: forms.ProjectForm, save: Callable[[], None], context: dict[str, Any], back_url: str
 ) -> HttpResponseBase:
-    is_saved = form_actions.run_form_action(form, save)
+    is_saved = form_pages.run_form_action(form, save)
     if form.is_bound and live_views.is_background_write(request):
         return live_views.acknowledge(" ".join(str(error) for errors in form.errors.values() for error in errors))
     if is_saved:
         return redirect(back_url)
     context |= {"form": form, "back_url": back_url}
     return page_cache.mark_private(
-        render(request, "workshops/cards/project.html", context, status=form_actions.get_form_status(form))
+        render(request, "workshops/cards/project.html", context, status=form_pages.get_form_status(form))
     )

@@ -9,9 +9,9 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.notes.views import proposal
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import ListField
 from boucle.foundation.core.forms import ButtonForm
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.workshops.lineage import actions, queries
 from boucle.together.workshops.models import Card
 from boucle.together.workshops.steps import access
@@ -26,7 +26,7 @@ def import_themes(request: MemberRequest, reference: str, number: int) -> HttpRe
     """Turn a consultation's themes and quotes into cards of a step."""
     workshop, user = access.get_facilitated_or_404(request, reference)
     step = get_object_or_404(workshop.steps, number=number)
-    if request.method == "POST" and form_actions.run_with_message(
+    if request.method == "POST" and form_pages.run_with_message(
         request,
         _("The themes are on the board."),
         lambda: actions.import_themes(step=step, user=user, keys=ThemesForm.parse(request)["themes"]),

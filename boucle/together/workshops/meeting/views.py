@@ -14,11 +14,10 @@ from django.views.decorators.http import require_POST, require_safe
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import downloads
+from boucle.foundation.core import downloads, form_pages
 from boucle.foundation.core.fields import DateTimeField
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import build_shared_url
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.workshops.enums import DateAnswer
 from boucle.together.workshops.lab import news
 from boucle.together.workshops.meeting import actions, attendance, dates
@@ -44,9 +43,9 @@ def prepare_meeting(request: MemberRequest, reference: str) -> HttpResponseBase:
     form = DateForm(request.POST if "starts_at" in request.POST else None)
     action = next((item for name, item in ACTIONS_BY_BUTTON.items() if name in request.POST), None)
     if action is not None:
-        form_actions.run_with_message(request, "", lambda: _report(request, action(request, workshop, user)))
+        form_pages.run_with_message(request, "", lambda: _report(request, action(request, workshop, user)))
         return redirect(request.path)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: actions.propose_date(workshop=workshop, user=user, starts_at=data["starts_at"]),
@@ -102,7 +101,7 @@ def answer_dates(request: HttpRequest, code: str) -> HttpResponseBase:
             int(number): choices[text] for number, text in posted.items() if number.isdecimal() and text in choices
         }
         text = _("Thank you. You can change your answers until a date is chosen.")
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request,
             text,
             lambda: actions.save_availabilities(workshop=workshop, participant=participant, answers=answers),

@@ -7,11 +7,11 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import FlagField, IdField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Participant, Table, Workshop
@@ -32,7 +32,7 @@ def participant_list(request: MemberRequest, reference: str) -> HttpResponseBase
     """List the participants with their resume codes, seat them, or merge somebody who joined twice."""
     workshop, user = access.get_facilitated_or_404(request, reference)
     if request.method == "POST":
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, _("Your changes are saved."), lambda: _update_participant(request, workshop, user)
         )
         return redirect(request.get_full_path())

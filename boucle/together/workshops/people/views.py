@@ -13,14 +13,13 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.foundation.core import fast_select, page_cache
+from boucle.foundation.core import fast_select, form_pages, page_cache
 from boucle.foundation.core.fields import EmailField, FlagField, IdField, TextField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
 from boucle.together.workshops import rules
 from boucle.together.workshops.cards.actions import cards, marks
@@ -99,7 +98,7 @@ def take_part(request: HttpRequest, code: str) -> HttpResponseBase:
         return page_cache.mark_private(render(request, "workshops/people/step.html", context))
     if "resume_code" in request.POST:
         return _resume_with_code(request, workshop)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         JoinForm,
         save=lambda data: actions.join_workshop(workshop=workshop, **data)[1],

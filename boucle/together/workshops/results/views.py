@@ -10,11 +10,10 @@ from django.views.decorators.http import require_safe
 
 from boucle.before.plans import queries as plans_queries
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import csv_writer, downloads, page_cache
+from boucle.foundation.core import csv_writer, downloads, form_pages, page_cache
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import Stage, StepType
@@ -58,7 +57,7 @@ def preview_report(request: MemberRequest, reference: str) -> HttpResponse:
     if request.method == "POST":
         is_public = "publish" in request.POST
         message = _("The report is public.") if is_public else _("The report is private.")
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request,
             message,
             lambda: steps_workshop.set_report_public(workshop=workshop, user=user, is_public=is_public),

@@ -4,8 +4,8 @@ from django.shortcuts import get_object_or_404
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.form_pages import clean_or_refuse
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views.form_actions import clean_or_refuse
 from boucle.together.workshops.cards.actions import conversion
 from boucle.together.workshops.enums import Stage
 from boucle.together.workshops.formats.presets import FORMATS, TABLE_FORMATS

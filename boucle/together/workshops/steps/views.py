@@ -11,8 +11,8 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.params import parse_int
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.together.consultations.views.facilitate.layout import get_coordinated_territory
 from boucle.together.workshops import rules
@@ -32,10 +32,10 @@ from boucle.together.workshops.steps.board import Board, load_board
 def create_workshop(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a workshop from a format."""
     territory, user = get_coordinated_territory(request, slug)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         forms.WorkshopForm(
-            form_actions.get_post_data(request),
+            form_pages.get_post_data(request),
             situation=situations_queries.get_current_situation(territory),
             initial={"chain": request.GET.get("format", "innovation")},
         ),
@@ -63,10 +63,10 @@ def edit_workshop(request: MemberRequest, reference: str) -> HttpResponseBase:
         "held_at": workshop.held_at,
         "where": workshop.where,
     }
-    form = forms.DetailsForm(form_actions.get_post_data(request), initial=initial)
+    form = forms.DetailsForm(form_pages.get_post_data(request), initial=initial)
     can_coordinate = accounts_rules.can_coordinate(user, contribution.territory_id)
     form.fields["title"].disabled = form.fields["text"].disabled = not can_coordinate
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: steps_workshop.update_workshop(workshop=workshop, user=user, **data),
@@ -137,12 +137,12 @@ def edit_step(request: MemberRequest, reference: str, number: int) -> HttpRespon
     if step is None:
         raise Http404
     if "remove" in request.POST:
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, _("The step is deleted."), lambda: editing.delete_step(step=step, user=user)
         )
         return redirect(access.build_dashboard_url(workshop, step.table.breakout.number if step.table else number))
-    form = forms.StepForm(form_actions.get_post_data(request), board=board, step=step)
-    return form_actions.form_page(
+    form = forms.StepForm(form_pages.get_post_data(request), board=board, step=step)
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: editing.update_step(step=step, user=user, **form.get_changes()),

@@ -12,10 +12,9 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.core.params import parse_int
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.workshops.models import Card, Participant, Table
 from boucle.together.workshops.people import cookies
 from boucle.together.workshops.steps import access, commands
@@ -63,13 +62,13 @@ def edit_table(request: MemberRequest, reference: str, number: int) -> HttpRespo
     table = get_object_or_404(Table.objects.select_related("breakout", "topic"), pk=number, breakout__workshop=workshop)
     back_url = access.build_dashboard_url(workshop, table.breakout.number)
     if "remove" in request.POST:
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, _("The table is deleted."), lambda: actions.delete_table(table=table, user=user)
         )
         return redirect(back_url)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
-        TableForm(form_actions.get_post_data(request), table=table),
+        TableForm(form_pages.get_post_data(request), table=table),
         save=lambda data: actions.update_table(table=table, user=user, details=actions.TableDetails(**data)),
         success=_("Your changes are saved."),
         next_url=back_url,

@@ -21,9 +21,8 @@ from boucle.after.lessons.reviews import actions, queries
 from boucle.after.lessons.views import base
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock, page_cache
+from boucle.foundation.core import clock, form_pages, page_cache
 from boucle.foundation.core.fields import DateField, TextField, textarea
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
@@ -110,7 +109,7 @@ def _build_review_context(review: Review, raised: list[Lesson]) -> dict[str, Any
 def create_review(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Record a review held during or after an event."""
     place, user = base.get_managed_territory(request, slug)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         ReviewForm,
         form_options={"events": lookups.list_events(place), "initial": {"key": uuid4()}},

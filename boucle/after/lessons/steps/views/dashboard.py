@@ -22,11 +22,11 @@ from boucle.after.lessons.testimonies.forms import EmbargoForm, StaffTestimonyFo
 from boucle.after.lessons.views import base
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
@@ -59,7 +59,7 @@ def create_lesson(request: MemberRequest, slug: str) -> HttpResponseBase:
         if review is None
         else _get_initial_from_review(review, request.GET.get("line", ""))
     )
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         NewLessonForm,
         form_options={"events": lookups.list_events(place), "initial": initial},
@@ -113,8 +113,8 @@ def enter_testimony(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Enter a testimony received by phone or on paper."""
     place, user = base.get_managed_territory(request, slug)
     options: dict[str, Any] = {"events": lookups.list_events(place), "places": views.get_place_names(place)}
-    form = StaffTestimonyForm(form_actions.get_post_data(request), initial={"key": uuid4()}, **options)
-    return form_actions.form_page(
+    form = StaffTestimonyForm(form_pages.get_post_data(request), initial={"key": uuid4()}, **options)
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: _save_entered_testimony(place, user, form),
@@ -149,7 +149,7 @@ def edit_embargo(request: MemberRequest, reference: str) -> HttpResponseBase:
     rules.check_manage(place.pk, request.user)
     layout.set_page_territory(request, place)
     url = reverse("lessons:testimony", args=[reference])
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         EmbargoForm,
         form_options={"initial": {"is_inquired": testimony.is_inquired, "embargo_until": testimony.embargo_until}},

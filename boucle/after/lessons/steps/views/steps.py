@@ -38,9 +38,9 @@ from boucle.before.plans.notes.views import proposal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.tasks.models import Task
 
@@ -61,7 +61,7 @@ def _serve_step_form(
     url = reverse("lessons:lesson", args=[lesson.contribution.reference])
     user = current_user.get_member(request)
     title, lede, submit_label = labels
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         template="lessons/work/step.html",
@@ -81,7 +81,7 @@ def _serve_step_form(
 def _run_step_and_redirect(
     request: HttpRequest, lesson: Lesson, message: str, action: Callable[[], object]
 ) -> HttpResponseBase:
-    form_actions.run_with_message(request, message, action)
+    form_pages.run_with_message(request, message, action)
     return redirect("lessons:lesson", lesson.contribution.reference)
 
 

@@ -21,11 +21,11 @@ from boucle.after.library.queries import lookups
 from boucle.after.library.views import base
 from boucle.during.initiatives.enums import PARENTS
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import form_pages
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import ProposalResult
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
@@ -52,7 +52,7 @@ class ArticlePages(ContributionPages):
         initial["seen"] = lifecycle_queries.get_version(contribution)
         files = request.FILES or None
         return forms.ReviseForm(
-            form_actions.get_post_data(request), files, territory=contribution.territory, initial=initial
+            form_pages.get_post_data(request), files, territory=contribution.territory, initial=initial
         )
 
     def save_form(self, own: Article, form: forms.ReviseForm, by: lifecycle_rules.Principal) -> None:
@@ -149,7 +149,7 @@ def _serve_proposal_form(
 def _get_form_data(request: HttpRequest, original: Article | None) -> Any:
     """Return the POST data, forcing the type to fieldwork if the article reproduces another."""
     if request.method != "POST" or original is None:
-        return form_actions.get_post_data(request)
+        return form_pages.get_post_data(request)
     data = request.POST.copy()
     data["variety"] = ArticleType.FIELDWORK.value
     return data

@@ -22,9 +22,8 @@ from boucle.before.dominos.queries import figures
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import formatting
+from boucle.foundation.core import form_pages, formatting
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 
@@ -39,7 +38,7 @@ def create_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
     place = or_404(territories_queries.find_by_slug(slug))
     accounts_rules.check_coordinate(request.user, place.pk)
     layout.set_page_territory(request, place)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         InventoryForm,
         title=_("Create an inventory"),
@@ -56,7 +55,7 @@ def create_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
 def inventory_dashboard(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Show an inventory's summary, and edit its name and introduction."""
     inventory, user = access.get_managed_inventory(request, slug)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         InventoryForm,
         form_options={"initial": {"name": inventory.name, "introduction": inventory.introduction}},
@@ -99,7 +98,7 @@ def open_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
         return access.render_manage_page(
             request, inventory, "open", {"shown": shown, "count": len(shown), "private_count": closed}
         )
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         _("The inventory is public: everyone can see its non-confidential services and runs."),
         lambda: actions.open_to_public(inventory=inventory, user=user),
@@ -111,7 +110,7 @@ def open_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
 def close_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Restrict an inventory to crisis staff again."""
     inventory, user = access.get_managed_inventory(request, slug)
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         _("The inventory is private: only the crisis team can access it. Nothing is deleted."),
         lambda: actions.close_to_public(inventory=inventory, user=user),
@@ -142,9 +141,9 @@ def create_service(request: MemberRequest, slug: str) -> HttpResponseBase:
     inventory, user = access.get_managed_inventory(request, slug)
     kind = request.GET.get("kind", "")
     form = forms.ServiceForm(
-        form_actions.get_post_data(request), inventory=inventory, initial=forms.build_typical_initial(kind)
+        form_pages.get_post_data(request), inventory=inventory, initial=forms.build_typical_initial(kind)
     )
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: _save_service(form, user),
@@ -162,8 +161,8 @@ def edit_service(request: MemberRequest, slug: str, code: str) -> HttpResponseBa
     """Edit a service."""
     inventory, user = access.get_managed_inventory(request, slug)
     service = _get_service_or_404(inventory, code)
-    form = forms.ServiceForm(form_actions.get_post_data(request), inventory=inventory, service=service)
-    return form_actions.form_page(
+    form = forms.ServiceForm(form_pages.get_post_data(request), inventory=inventory, service=service)
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: _save_service(form, user),
@@ -180,8 +179,8 @@ def edit_dependencies(request: MemberRequest, slug: str, code: str) -> HttpRespo
     """List a service's dependencies and add one."""
     inventory, user = access.get_managed_inventory(request, slug)
     service = _get_service_or_404(inventory, code)
-    form = forms.DependencyForm(form_actions.get_post_data(request), service=service)
-    return form_actions.form_page(
+    form = forms.DependencyForm(form_pages.get_post_data(request), service=service)
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: actions.save_dependencies(
@@ -215,7 +214,7 @@ def delete_service(request: MemberRequest, slug: str, code: str) -> HttpResponse
     """Delete a service and its dependencies."""
     inventory, user = access.get_managed_inventory(request, slug)
     service = _get_service_or_404(inventory, code)
-    form_actions.run_with_message(request, _("Removed."), lambda: actions.delete_service(service=service, user=user))
+    form_pages.run_with_message(request, _("Removed."), lambda: actions.delete_service(service=service, user=user))
     return access.redirect_to("keep_services", inventory)
 
 
@@ -226,7 +225,7 @@ def delete_dependency(request: MemberRequest, slug: str, pk: int) -> HttpRespons
     dependency = get_object_or_404(
         Dependency.objects.select_related("service__inventory"), pk=pk, service__inventory=inventory
     )
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, _("Removed."), lambda: actions.delete_dependency(dependency=dependency, user=user)
     )
     return access.redirect_to("needs", inventory, dependency.service.code)

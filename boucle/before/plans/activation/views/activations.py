@@ -20,9 +20,9 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
@@ -63,7 +63,7 @@ def render_board(
         "task_form": task_form,
     }
     return render_activation_page(
-        request, "board", context, status=form_actions.get_form_status(task_form) if task_form else 200
+        request, "board", context, status=form_pages.get_form_status(task_form) if task_form else 200
     )
 
 
@@ -132,7 +132,7 @@ def end_activation(request: MemberRequest, number: int) -> HttpResponseBase:
     situation = activation.situation
     user = request.user
     if request.method == "POST" and form.is_valid():
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, "", lambda: activations.end_activation(activation=activation, user=user, **form.cleaned_data)
         )
         activation.refresh_from_db()

@@ -10,9 +10,8 @@ from boucle.before.plans.activation.actions import injects
 from boucle.before.plans.activation.views import activations
 from boucle.before.plans.models import Inject
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_pages
 from boucle.foundation.core.shortcuts import clean_next_url, or_404
-from boucle.foundation.lifecycle.views import form_actions
 
 
 @member_view("GET")
@@ -36,7 +35,7 @@ def play_inject(request: MemberRequest, number: int, inject: int) -> HttpRespons
     row = get_object_or_404(Inject, scenario=activation.scenario_id, pk=inject)
     message = _("Played: %(title)s") % {"title": row.title}
     user = request.user
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, message, lambda: injects.play_inject(activation=activation, inject=row, user=user)
     )
     control_url = reverse("plans:conduct", args=[activation.pk]) + f"#inject-{row.pk}"
@@ -51,7 +50,7 @@ def record_reaction(request: MemberRequest, number: int, inject: int) -> HttpRes
     played_inject = or_404(played_injects.filter(inject=inject).first())
     text = request.POST.get("seen", "")
     user = request.user
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         _("Your changes are saved."),
         lambda: injects.save_observation(played=played_inject, user=user, observation=text),
@@ -66,7 +65,7 @@ def toggle_autoplay(request: MemberRequest, number: int) -> HttpResponseBase:
     user = request.user
     is_on = request.POST.get("alone") == "1"
     message = _("Injects are played automatically.") if is_on else _("Injects are played manually again.")
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, message, lambda: injects.set_autoplay(activation=activation, user=user, is_on=is_on)
     )
     return redirect("plans:conduct", activation.pk)

@@ -20,11 +20,10 @@ from boucle.before.plans.law import deadlines
 from boucle.before.plans.models import Plan, Scenario
 from boucle.before.plans.registry import PastLesson
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_pages
 from boucle.foundation.core.fields import DateField, LineField
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 
@@ -89,7 +88,7 @@ def create_exercise(request: MemberRequest, slug: str) -> HttpResponseBase:
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario_id = request.GET.get("scenario", "")
     initial = {"scenario": scenario_id} if scenario_id.isdecimal() else {}
-    form = ExerciseForm(form_actions.get_post_data(request), plan=plan, **({"initial": initial} if initial else {}))
+    form = ExerciseForm(form_pages.get_post_data(request), plan=plan, **({"initial": initial} if initial else {}))
     user = request.user
 
     def get_context() -> dict[str, Any]:
@@ -100,7 +99,7 @@ def create_exercise(request: MemberRequest, slug: str) -> HttpResponseBase:
         ]
         return {"plan": plan, "clocks": exercise_clocks}
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: exercises.schedule_exercise(plan=plan, user=user, **data),
@@ -118,7 +117,7 @@ def cancel_exercise(request: MemberRequest, slug: str, number: int) -> HttpRespo
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     user = request.user
     message = _("The exercise is called off.")
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, message, lambda: exercises.cancel_exercise(plan=plan, user=user, number=number)
     )
     return redirect("plans:scenarios", plan.slug)
@@ -133,12 +132,12 @@ def create_lesson_exercise(request: MemberRequest, slug: str) -> HttpResponseBas
     newest = queries.list_offered_lessons(plan)
     offered = requested + [past_lesson for past_lesson in newest if past_lesson not in requested]
     form = LessonExerciseForm(
-        form_actions.get_post_data(request),
+        form_pages.get_post_data(request),
         plan=plan,
         offered=offered,
         initial=_get_exercise_initial(plan, requested, offered[:MAX_LESSONS]),
     )
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: exercises.create_exercise_from_lessons(plan=plan, user=user, **form.get_exercise_fields()),

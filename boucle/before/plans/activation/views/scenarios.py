@@ -22,8 +22,7 @@ from boucle.before.plans.activation.views import activations
 from boucle.before.plans.models import Inject, Plan, Scenario
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import text
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages, text
 from boucle.foundation.sms import queries as sms_queries
 
 MAX_LENGTHS = {"title": 160, "text": 2000, "expected": 500}
@@ -81,8 +80,8 @@ def edit_scenario(request: MemberRequest, slug: str, number: int) -> HttpRespons
 
 
 def _handle_scenario_form(request: HttpRequest, plan: Plan, scenario: Scenario | None) -> HttpResponseBase:
-    form = ScenarioForm(form_actions.get_post_data(request), plan=plan, initial=get_scenario_initial(scenario))
-    return form_actions.form_page(
+    form = ScenarioForm(form_pages.get_post_data(request), plan=plan, initial=get_scenario_initial(scenario))
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: _save_scenario(request, plan, scenario, form),
@@ -108,9 +107,9 @@ def confirm_activation(request: MemberRequest, slug: str, number: int) -> HttpRe
     """Activate a scenario: open a situation with one task per measure, then redirect to the board."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario = activations.get_scenario_or_404(plan, number)
-    form = ActivateForm(form_actions.get_post_data(request), scenario=scenario)
+    form = ActivateForm(form_pages.get_post_data(request), scenario=scenario)
     user = request.user
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: activation_activations.activate_scenario(scenario=scenario, user=user, **data),
@@ -154,8 +153,8 @@ def _handle_inject_form(
     request: HttpRequest, plan: Plan, scenario: Scenario, inject: Inject | None
 ) -> HttpResponseBase:
     initial = {"form_key": None if inject else uuid4(), **_get_inject_prefill(request, inject)}
-    form = InjectForm(form_actions.get_post_data(request), instance=inject, initial=initial)
-    return form_actions.form_page(
+    form = InjectForm(form_pages.get_post_data(request), instance=inject, initial=initial)
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: _save_inject(request, scenario, inject, form),
@@ -190,5 +189,5 @@ def delete_inject(request: MemberRequest, slug: str, number: int, inject: int) -
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario, row = _get_inject_or_404(plan, number, inject)
     user = request.user
-    form_actions.run_with_message(request, _("Removed."), lambda: injects.remove_inject(inject=row, user=user))
+    form_pages.run_with_message(request, _("Removed."), lambda: injects.remove_inject(inject=row, user=user))
     return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")

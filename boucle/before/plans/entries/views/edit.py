@@ -18,7 +18,7 @@ from boucle.before.town.models import Entry
 from boucle.before.town.records import views as records_views
 from boucle.before.town.records.actions import ordering, verification
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages
 
 
 @member_view("GET", "POST")
@@ -87,7 +87,7 @@ def move_entry(request: MemberRequest, reference: str, number: int) -> HttpRespo
     def move(entry_set: SectionEntries, entry: Entry) -> None:
         is_up = request.POST.get("way") == "up"
         action = partial(ordering.move_entry, entry_set=entry_set, entry=entry, user=request.user, is_up=is_up)
-        form_actions.run_with_message(request, "", action)
+        form_pages.run_with_message(request, "", action)
 
     return _handle_entry(request, reference, number, move)
 
@@ -98,7 +98,7 @@ def verify_entry(request: MemberRequest, reference: str, number: int) -> HttpRes
 
     def verify(entry_set: SectionEntries, entry: Entry) -> None:
         action = partial(verification.verify_entry, entry_set=entry_set, entry=entry, user=request.user)
-        form_actions.run_with_message(request, _("“%(name)s”: checked today.") % {"name": entry}, action)
+        form_pages.run_with_message(request, _("“%(name)s”: checked today.") % {"name": entry}, action)
 
     return _handle_entry(request, reference, number, verify)
 
@@ -118,5 +118,5 @@ def verify_directory(request: MemberRequest, reference: str) -> HttpResponseBase
     """Record that the plan's contacts were verified, which restarts the legal deadline."""
     entry_set = detail.get_editable_entries(request, reference)
     action = partial(milestones.add_contacts_verified_milestone, plan=entry_set.section.plan, user=request.user)
-    form_actions.run_with_message(request, _("The contact check is recorded in the plan."), action)
+    form_pages.run_with_message(request, _("The contact check is recorded in the plan."), action)
     return redirect(entry_set.build_url())

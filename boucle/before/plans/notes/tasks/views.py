@@ -18,10 +18,10 @@ from boucle.before.plans.notes.tasks import actions, queries
 from boucle.before.plans.notes.tasks.forms import TaskForm
 from boucle.before.plans.notes.tasks.queries import PlannedTask
 from boucle.foundation.accounts.views.current_user import MemberRequest
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.text import clean_line
 from boucle.foundation.guard.forms import copy_with_value
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import form_actions
 
 NEW = "new"
 DEFAULT_MINUTES = 60
@@ -47,7 +47,7 @@ def task_page(
         sections = activation_queries.list_measure_choices(plan)
         return render(request, "plans/work/choose_task.html", {**context, "sections": sections})
     task = queries.read_task(measure) if measure else _suggest_task(plan, addition, scenario)
-    form = TaskForm(form_actions.get_post_data(request), plan=plan, task=task, seen=queries.get_version(measure))
+    form = TaskForm(form_pages.get_post_data(request), plan=plan, task=task, seen=queries.get_version(measure))
 
     def propose(data: dict[str, Any]) -> Note:
         options = {name: data[name] for name in ("seen", "accept", "form_key")}
@@ -56,7 +56,7 @@ def task_page(
             plan=plan, user=request.user, source=source, task=form.get_task(), measure=measure, **options
         )
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=propose,
@@ -78,9 +78,9 @@ def decision_page(request: MemberRequest, note: Note) -> HttpResponseBase:
     plan = note.section.plan
     measure = queries.find_changed_measure(note)
     context = {"note": note, "title": _("Decide on a proposal"), "lede": plan.name}
-    posted = form_actions.get_post_data(request)
+    posted = form_pages.get_post_data(request)
     form = TaskForm(posted, plan=plan, task=PlannedTask(**note.task), seen=queries.get_version(measure))
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: actions.accept_task(note=note, user=request.user, task=form.get_task(), seen=data["seen"]),
@@ -109,4 +109,4 @@ def _render_form(
         "roles": queries.list_roles(plan),
         "may_apply": rules.can_manage(plan, request.user),
     }
-    return render(request, template, context, status=form_actions.get_form_status(form))
+    return render(request, template, context, status=form_pages.get_form_status(form))

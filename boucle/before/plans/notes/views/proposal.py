@@ -18,9 +18,9 @@ from boucle.before.plans.notes.records import views as record_views
 from boucle.before.plans.notes.tasks import views as task_views
 from boucle.before.plans.notes.views import staff
 from boucle.foundation.accounts.views.current_user import MemberRequest
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import form_actions
 
 
 def proposal_page(
@@ -74,9 +74,9 @@ def _text_page(
     section = node.section
     row = node.section.contribution
     initial = {"reason": reason, "proposed": f"{row.text}\n\n{addition}".strip(), "revision": row.number}
-    form = ProposalForm(form_actions.get_post_data(request), initial=initial, is_public=section.is_public)
+    form = ProposalForm(form_pages.get_post_data(request), initial=initial, is_public=section.is_public)
     propose = partial(actions.propose_change, section=section, user=request.user, source=source, on_created=on_created)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         template="plans/work/proposal.html",

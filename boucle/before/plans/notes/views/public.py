@@ -18,13 +18,12 @@ from boucle.before.plans.notes.engine import plain_text
 from boucle.before.plans.notes.forms import ReviseNoteForm, SubmitNoteForm
 from boucle.before.plans.sections import tree
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import page_cache, text
+from boucle.foundation.core import form_pages, page_cache, text
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.enums import Verb
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
 from boucle.foundation.situations.views import layout
 
@@ -62,7 +61,7 @@ class NotePages(ContributionPages):
             "seen": lifecycle_queries.get_version(contribution),
         }
         initial["proposed"] = plain_text.strip_markup(initial["proposed"])
-        return ReviseNoteForm(form_actions.get_post_data(request), type_=NoteType(own.type), initial=initial)
+        return ReviseNoteForm(form_pages.get_post_data(request), type_=NoteType(own.type), initial=initial)
 
     def save_form(self, own: Note, form: ReviseNoteForm, by: lifecycle_rules.Principal) -> None:
         data = form.cleaned_data
@@ -95,7 +94,7 @@ def _handle_note_form(
     row = section.contribution
     initial = {"passage": passage, "proposed": plain_text.strip_markup(row.text), "revision": row.number}
     form = SubmitNoteForm(
-        form_actions.get_post_data(request), initial=initial, type_=type_, visitor=guard_rules.get_visitor(request)
+        form_pages.get_post_data(request), initial=initial, type_=type_, visitor=guard_rules.get_visitor(request)
     )
 
     def submit() -> ProposalResult:

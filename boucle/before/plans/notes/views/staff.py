@@ -23,10 +23,10 @@ from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.guard.forms import copy_with_value
 from boucle.foundation.lifecycle import queries as lifecycle_queries
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 
@@ -51,7 +51,7 @@ def answer_note(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Answer or decline a note, and notify its author."""
     note, user = _get_answerable_note(request, reference)
     url = reverse("plans:note", args=[reference])
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         AnswerForm,
         form_options={"initial": {"fate": NoteResolution.ANSWERED, "answer": note.answer}},
@@ -103,14 +103,14 @@ def _revise_section(request: MemberRequest, note: Note, user: User) -> HttpRespo
     merged = merge.Merge(initial["text"], [])
     if note.type == NoteType.CHANGE and into == note.section:
         merged = queries.merge_into_latest(into, note.revision, note.proposed)
-    form = AcceptNoteForm(form_actions.get_post_data(request), initial={**initial, "text": merged.text})
+    form = AcceptNoteForm(form_pages.get_post_data(request), initial={**initial, "text": merged.text})
     if not into.is_public:
         form.fields["text"].label = _("Section text")
-    if form_actions.run_form_action(
+    if form_pages.run_form_action(
         form, lambda: messages.success(request, format_acceptance(_save_accepted_note(note, user, form, into)))
     ):
         return views.redirect_to_section(into)
-    if getattr(form, "status", 0) == form_actions.STATUS_CONFLICT:
+    if getattr(form, "status", 0) == form_pages.STATUS_CONFLICT:
         # Sending the form again must not undo what a colleague saved meanwhile.
         data = form.cleaned_data
         merged = queries.merge_into_latest(into, data["revision"] or note.revision, data["text"])

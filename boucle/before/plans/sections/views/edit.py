@@ -24,13 +24,13 @@ from boucle.before.plans.sections.forms import (
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import TextField
 from boucle.foundation.core.forms import ButtonForm, CommandForm
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Transition
-from boucle.foundation.lifecycle.views import form_actions
 
 
 class ArchiveForm(ButtonForm):
@@ -49,7 +49,7 @@ def create_section(request: MemberRequest, slug: str) -> HttpResponseBase:
             views.hide_discipline_outside_belgium(form, plan)
         return form
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         build_form,
         template="plans/work/section.html",
@@ -76,21 +76,21 @@ def edit_section(request: MemberRequest, reference: str) -> HttpResponseBase:
     waiting = lifecycle_queries.get_pending_revision(section.contribution)
     initial = waiting.content if waiting else get_section_initial(section.contribution, section)
     last = lifecycle_queries.get_version(section.contribution)
-    form = SectionForm(form_actions.get_post_data(request), initial={**initial, "seen": last, "why": ""})
+    form = SectionForm(form_pages.get_post_data(request), initial={**initial, "seen": last, "why": ""})
 
     def render_form() -> HttpResponse:
         context: dict[str, Any] = {
             "title": _("Edit: %(title)s") % {"title": section.contribution.title},
             "lede": _get_edit_lede(section, user),
         }
-        if getattr(form, "status", 0) == form_actions.STATUS_CONFLICT:
+        if getattr(form, "status", 0) == form_pages.STATUS_CONFLICT:
             form.set_seen_version(last)
             context["pieces"] = moderation_engine.diff_texts(
                 section.contribution.text, form.cleaned_data.get("text", "")
             )
         return views.render_section_form(request, form, section, "plans/work/section.html", **context)
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: _save_revision(section, user, form),
@@ -141,7 +141,7 @@ def move_section(request: MemberRequest, reference: str) -> HttpResponseBase:
         "keeper": section.keeper.email if section.keeper else "",
     }
     url = queries.build_section_url(section.contribution.reference)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         MoveSectionForm,
         form_options={"tree": plan_tree, "moved": section, "initial": initial},
@@ -160,7 +160,7 @@ def publish_section(request: MemberRequest, reference: str) -> HttpResponse:
     """Publish a section's draft."""
     section, user = views.get_managed_section(request, reference)
     seen = get_seen(request)
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         _("It is now public."),
         lambda: actions.publish_section(section=section, user=user, seen=seen),
@@ -172,7 +172,7 @@ def publish_section(request: MemberRequest, reference: str) -> HttpResponse:
 def approve_section(request: MemberRequest, reference: str) -> HttpResponse:
     """Approve one section, as released pages did, then show the whole plan to adopt."""
     section, user = views.get_managed_section(request, reference)
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, "", lambda: actions.approve_section(section=section, user=user, seen=get_seen(request))
     )
     return redirect("plans:adopt", section.plan.slug)
@@ -183,7 +183,7 @@ def verify_section(request: MemberRequest, reference: str) -> HttpResponse:
     """Confirm that a section is still accurate."""
     section, user = views.get_writable_section(request, reference)
     seen = get_seen(request)
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         _("The section is marked as checked today."),
         lambda: actions.verify_section(section=section, user=user, seen=seen),
@@ -197,7 +197,7 @@ def archive_section(request: MemberRequest, reference: str) -> HttpResponseBase:
     section, user = views.get_managed_section(request, reference)
     if request.method == "POST":
         note = fit(Transition, "note", ArchiveForm.parse(request)["why"])
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request,
             _("It has been removed from the plan."),
             lambda: actions.archive_section(section=section, user=user, note=note),
@@ -210,7 +210,7 @@ def archive_section(request: MemberRequest, reference: str) -> HttpResponseBase:
 def restore_section(request: MemberRequest, reference: str) -> HttpResponse:
     """Restore an archived section."""
     section, user = views.get_managed_section(request, reference)
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, _("It is back in the plan."), lambda: actions.restore_section(section=section, user=user)
     )
     return views.redirect_to_section(section)
@@ -222,9 +222,7 @@ def edit_staff_text(request: MemberRequest, reference: str) -> HttpResponseBase:
     section, user = views.get_writable_section(request, reference)
     last = summary.find_staff_text(section)
     number = last.number if last else 0
-    form = StaffTextForm(
-        form_actions.get_post_data(request), initial={"text": last.text if last else "", "seen": number}
-    )
+    form = StaffTextForm(form_pages.get_post_data(request), initial={"text": last.text if last else "", "seen": number})
 
     def render_form() -> HttpResponse:
         if form.is_bound:
@@ -241,7 +239,7 @@ def edit_staff_text(request: MemberRequest, reference: str) -> HttpResponseBase:
             versions=_list_staff_text_versions(section),
         )
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: actions.save_staff_text(
@@ -266,7 +264,7 @@ def _list_staff_text_versions(section: Section) -> list[dict[str, Any]]:
 def edit_measures(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List a section's measures and add one."""
     section, user = views.get_writable_section(request, reference)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         MeasureForm,
         template="plans/work/measures.html",
@@ -289,7 +287,7 @@ def edit_measure(request: MemberRequest, reference: str, number: int) -> HttpRes
     section, user = views.get_writable_section(request, reference)
     measure = get_object_or_404(section.measures, pk=number, card=None)
     url = reverse("plans:measures", args=[reference])
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         EditMeasureForm,
         form_options={"instance": measure, "initial": {"position": measure.position}},

@@ -16,10 +16,10 @@ from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections import summary
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import ListField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.views import form_actions
 
 
 class OpeningForm(ButtonForm):
@@ -47,7 +47,7 @@ def managed_plan_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 def create_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Offer the ways to start a plan, and create a blank one."""
     place = views.get_coordinated_territory(request, slug)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         PlanForm,
         template="plans/work/new.html",
@@ -70,7 +70,7 @@ def edit_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Edit a plan's name, introduction and the territories that share it. Its slug does not change."""
     plan, user = views.get_managed_plan(request, slug)
     initial = _get_plan_initial(plan)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         PlanForm,
         form_options={"initial": initial},

@@ -6,7 +6,6 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_POST, require_safe
 
 from boucle.before.plans.entries.presets import PresetMessage
 from boucle.during.crisis.alerts import (
@@ -27,20 +26,17 @@ from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.subscribers import queries as subscribers_queries
 from boucle.during.crisis.verification.notices import contradictions
-from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, build_page_context, render_room, room_view
 from boucle.during.crisis.zones import follow_up
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.core import downloads
+from boucle.foundation.core import downloads, form_pages
 from boucle.foundation.core.params import parse_int
-from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_safe
-@room_view
-def alert_list(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET")
+def alert_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """List a room's alerts: in force, drafts and ended."""
-    ctx = get_room_context(request, number)
     alerts = queries.list_room_alerts(ctx.room)
     for alert in alerts:
         alert.room = ctx.room
@@ -80,11 +76,9 @@ def show_edit_form(request: HttpRequest, ctx: RoomContext, alert: PublicAlert) -
     )
 
 
-@require_safe
-@room_view
-def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+@room_view("GET")
+def alert_detail(request: HttpRequest, ctx: RoomContext, alert_id: int) -> HttpResponseBase:
     """Show an alert with its texts to paste and, for a draft, its approvers."""
-    ctx = get_room_context(request, number)
     alert = get_alert_or_404(ctx, alert_id)
     context = {
         "alert": alert,
@@ -106,14 +100,12 @@ def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
     return render_room(request, ctx, "crisis/alerts/alert.html", context)
 
 
-@require_POST
-@room_view
-def decide_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+@room_view("POST")
+def decide_alert(request: HttpRequest, ctx: RoomContext, alert_id: int) -> HttpResponseBase:
     """Approve or discard a draft alert."""
-    ctx = get_room_context(request, number)
     alert = get_alert_or_404(ctx, alert_id)
     if "discard" in request.POST:
-        is_discarded = form_actions.run_with_message(
+        is_discarded = form_pages.run_with_message(
             request, _("Draft deleted."), lambda: publication.discard_alert(alert=alert, user=ctx.user)
         )
         return (
@@ -134,17 +126,16 @@ def decide_alert(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
         )
 
     published = _("Published on this site. This page shows who is being reached. Boucle sounds no siren.")
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, _("Approved. Exercise: nothing is published.") if is_exercise(ctx.room) else published, approve
     )
     return redirect("crisis:alert", ctx.room.pk, alert.pk)
 
 
-@require_safe
-@room_view
-def download_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+@room_view("GET")
+def download_alert(request: HttpRequest, ctx: RoomContext, alert_id: int) -> HttpResponseBase:
     """Download a sent alert as CAP. An exercise is marked as such in every text."""
-    alert = get_alert_or_404(get_room_context(request, number), alert_id)
+    alert = get_alert_or_404(ctx, alert_id)
     if alert.sent_at is None:
         raise Http404
     response = HttpResponse(exports.render_cap(alert), content_type=exports.CAP_CONTENT_TYPE)
@@ -199,7 +190,7 @@ def _form_page(
         CapMessageType.UPDATE: _("Update or renew an alert"),
     }
     evacuated = evacuations.list_evacuated(ctx.room, follows=follows)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         AlertForm,
         title=titles.get(message_type, _("Write an alert")),

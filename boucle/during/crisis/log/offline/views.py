@@ -5,11 +5,11 @@ from django.middleware.csrf import get_token
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_safe
 
 from boucle.commons.imports.views import import_page
 from boucle.during.crisis.log.offline import importer
-from boucle.during.crisis.views import build_page_context, get_room_context, room_view
+from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, room_view
 from boucle.foundation.core import clock
 from boucle.foundation.offline import queries as offline_queries
 
@@ -30,16 +30,14 @@ def session_status(request: HttpRequest, number: int) -> HttpResponseBase:
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def import_entries(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def import_entries(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Import log entries from a file when their device cannot sync them."""
-    ctx = get_room_context(request, number)
     lede = _("A file saved from an offline device, or a spreadsheet with the columns “when” and “what”.")
     return import_page(
         request,
         importer.LogImporter(ctx.room, ctx.user, ctx.role),
-        back_url=reverse("crisis:log", args=[number]),
+        back_url=reverse("crisis:log", args=[ctx.room.pk]),
         template="crisis/offline/import.html",
         context={**build_page_context(ctx), "title": _("Import a file of entries"), "lede": lede},
     )

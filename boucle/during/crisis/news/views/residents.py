@@ -21,6 +21,7 @@ from boucle.during.crisis.views import get_watched_territory
 from boucle.during.mutual_aid.needs.views import PAGES as NEED_PAGES
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import form_pages
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
@@ -92,9 +93,7 @@ def _serve(
     if not (form.is_bound or running or _expects_news(place)):
         context["back"] = reverse("mutual_aid:start", args=[place.slug])
         return layout.render_page(request, "crisis/reporting/no_crisis.html", context)
-    return layout.render_page(
-        request, "crisis/news/form.html", context, status=form.error_status if form.errors else 200
-    )
+    return layout.render_page(request, "crisis/news/form.html", context, status=form_pages.get_form_status(form))
 
 
 def _expects_news(place: Territory) -> bool:

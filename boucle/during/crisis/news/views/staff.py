@@ -8,7 +8,6 @@ from django.shortcuts import redirect
 from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.during.cases import queries
 from boucle.during.cases.models import Case
@@ -23,31 +22,28 @@ from boucle.during.crisis.orders.address_check import find_order
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, room_view
+from boucle.during.crisis.views import RoomContext, build_page_context, room_view
 from boucle.during.mutual_aid.enums import LIFT_THEME
 from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.needs.views import PAGES as NEED_PAGES
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.territories.models import Territory
 
-FORM_METHODS = ["GET", "HEAD", "POST"]
 NOT_AT_HOME = (What.SAFE, What.MISSING)
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def record_call(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def record_call(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Record a call or a team's report, with how its people are, then show an empty form for the next one."""
-    ctx = get_room_context(request, number)
     if "sought" in request.POST:  # a search's words, posted so that no name is in a URL
         return _serve(request, ctx, None, {"what": What.MISSING, **_sort_sought(request.POST["sought"])})
     if request.method == "POST":
@@ -55,17 +51,15 @@ def record_call(request: HttpRequest, number: int) -> HttpResponseBase:
     return _serve(request, ctx, None, _prefill(request, ctx))
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def add_case(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def add_case(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Take the fields of the former form to add somebody to the list. Its page is now that of a call."""
-    ctx = get_room_context(request, number)
     if "sought" in request.POST:
-        return record_call(request, number)
+        return record_call(request, ctx.room.pk)
     if request.method == "POST":
         return _serve(request, ctx, released.adapt(request.POST, released.read_entry), {})
     what = What.MISSING if "missing" in request.GET else What.UNHEARD
-    return redirect(reverse("crisis:call", args=[number], query={"what": what}))
+    return redirect(reverse("crisis:call", args=[ctx.room.pk], query={"what": what}))
 
 
 def replace_request_form(request: HttpRequest, place: Territory) -> HttpResponseBase | None:
@@ -87,7 +81,7 @@ def _serve(request: HttpRequest, ctx: RoomContext, data: QueryDict | None, initi
             return reverse("crisis:party", args=[ctx.room.pk, saved.case.root_id])
         return reverse("crisis:board" if request.GET.get("back") == "overview" else "crisis:call", args=[ctx.room.pk])
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: _save(request, ctx, form),

@@ -5,24 +5,20 @@ from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.crisis import rules
 from boucle.during.crisis.enums import DecreeKind, ZoneKind
 from boucle.during.crisis.models import Decree, Room
 from boucle.during.crisis.orders.decrees import actions, exports, queries, wording
 from boucle.during.crisis.orders.decrees.forms import DecreeForm, DecreeTextForm
-from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
-from boucle.foundation.core import ids
+from boucle.during.crisis.views import RoomContext, render_room, room_view
+from boucle.foundation.core import form_pages, ids
 from boucle.foundation.core.params import parse_int
-from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_safe
-@room_view
-def decree_list(request: HttpRequest, number: int) -> HttpResponse:
+@room_view("GET")
+def decree_list(request: HttpRequest, ctx: RoomContext) -> HttpResponse:
     """List the municipal orders of a crisis, and the plan's private resources that can be requisitioned."""
-    ctx = get_room_context(request, number)
     in_force = list(queries.select_in_force(ctx.room))
     context = {
         "drafts": queries.list_drafts(ctx.room),
@@ -34,11 +30,9 @@ def decree_list(request: HttpRequest, number: int) -> HttpResponse:
     return render_room(request, ctx, "crisis/decrees/list.html", context)
 
 
-@require_safe
-@room_view
-def decree_detail(request: HttpRequest, number: int, pk: int) -> HttpResponse:
+@room_view("GET")
+def decree_detail(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponse:
     """Show a municipal order. `?pdf` returns it as a PDF to sign."""
-    ctx = get_room_context(request, number)
     decree = get_object_or_404(ctx.room.orders, pk=pk)
     if "pdf" in request.GET:
         return HttpResponse(exports.render_decree_pdf(decree), content_type="application/pdf")
@@ -52,19 +46,17 @@ def decree_detail(request: HttpRequest, number: int, pk: int) -> HttpResponse:
     return render_room(request, ctx, "crisis/decrees/decree.html", context)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def create_decree(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def create_decree(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Write a municipal order: `?kind=` gives its kind, `?means=` what it requisitions, `?lifts=` what it lifts.
 
     `?zone=` opens the draft for an evacuation, with its text already written.
     """
-    ctx = get_room_context(request, number)
     rules.check_publish(ctx.room, ctx.user)
     kind, repeals = _parse_kind(request, ctx.room)
     zone = ctx.room.zones.filter(pk=parse_int(request.GET.get("zone"), 0), kind=ZoneKind.EVACUATED).first()
     initial = queries.build_zone_initial(zone) if zone else _build_initial(request, ctx.room, kind, repeals)
-    posted: Mapping[str, Any] | None = form_actions.get_post_data(request)
+    posted: Mapping[str, Any] | None = form_pages.get_post_data(request)
     if posted is None and zone is not None and initial["commune"]:
         posted = {
             "form_key": ids.uuid7(),
@@ -73,14 +65,14 @@ def create_decree(request: HttpRequest, number: int) -> HttpResponseBase:
         }
     form = DecreeForm(posted, kind=kind, initial=initial)
     review = None
-    status = form_actions.get_form_status(form) if form.errors else 200
+    status = form_pages.get_form_status(form) if form.errors else 200
     if form.is_valid() and "back" not in request.POST:
         text = wording.build_text(ctx.room.situation.territory, kind, form.cleaned_data, repeals)
         review = DecreeTextForm(request.POST if "text" in request.POST else None, initial={"text": text})
         data = form.cleaned_data | {"zone": zone if kind == DecreeKind.EVACUATION else None}
-        if saved := form_actions.run_form_action(review, lambda: _issue(ctx, kind, repeals, data, review)):
-            return redirect("crisis:order", number, saved.result.pk)
-        status = form_actions.get_form_status(review)
+        if saved := form_pages.run_form_action(review, lambda: _issue(ctx, kind, repeals, data, review)):
+            return redirect("crisis:order", ctx.room.pk, saved.result.pk)
+        status = form_pages.get_form_status(review)
     context = {"form": form, "review": review, "kind": kind.label, "repeals": repeals, "step": 2 if review else 1}
     return render_room(request, ctx, "crisis/decrees/form.html", context, status=status)
 

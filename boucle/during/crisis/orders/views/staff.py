@@ -10,7 +10,6 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.during.crisis.alerts import initial_data, proposals, queries
 from boucle.during.crisis.alerts.actions import publication
@@ -21,23 +20,19 @@ from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType
 from boucle.during.crisis.maps.queries import select_ready_areas
 from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.during.crisis.orders.forms import NO_SHELTER, OrderForm, ReturnForm
-from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, room_view
+from boucle.during.crisis.views import RoomContext, build_page_context, room_view
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.crisis.zones import follow_up
 from boucle.during.crisis.zones.impact import Impact
-from boucle.foundation.lifecycle.views import form_actions
-
-FORM_METHODS = ["GET", "HEAD", "POST"]
+from boucle.foundation.core import form_pages
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def give_order(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def give_order(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Order an area to evacuate or to shelter in place.
 
     `?kind=<kind>` preselects which, and `?ready=<key>` starts from a plan's preset message.
     """
-    ctx = get_room_context(request, number)
     message = initial_data.find_preset_message(ctx.room, request.GET.get("ready", ""))
     initial = initial_data.build_new_initial(ctx.room, message)
     if request.GET.get("kind") in RESPONSES:
@@ -54,41 +49,35 @@ def give_order(request: HttpRequest, number: int) -> HttpResponseBase:
     )
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def change_order(request: HttpRequest, number: int, zone_id: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def change_order(request: HttpRequest, ctx: RoomContext, zone_id: int) -> HttpResponseBase:
     """Widen an order, change its shelter or renew its alert. An order that has no alert gets one."""
-    ctx = get_room_context(request, number)
     zone = _get_order_or_404(ctx, zone_id)
     if zone.ended_at is not None:
-        return redirect("crisis:zone", number, zone.pk)
+        return redirect("crisis:zone", ctx.room.pk, zone.pk)
     return _show_change_form(request, ctx, zone, queries.find_order_alert(zone))
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def create_alert(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Draft an alert.
 
     `?ready=<key>` starts from a plan's preset message, and `?zone=<id>` from a zone. `?after=<id>` updates an earlier
     alert, and `?after=<id>&end` cancels it. `?kind=<kind>` ticks the instruction of an order, for the whole commune.
     """
-    ctx = get_room_context(request, number)
     follows = staff.get_followed_alert(request, ctx)
     is_end = "end" in request.GET
     order = queries.find_order(follows) if follows else None
     if order is not None and not is_end:
         return _show_change_form(request, ctx, order, follows)
     if order is not None and request.method != "POST":
-        return redirect("crisis:end_order", number, order.pk)
+        return redirect("crisis:end_order", ctx.room.pk, order.pk)
     return staff.show_new_form(request, ctx, follows, is_end=is_end)
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def edit_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def edit_alert(request: HttpRequest, ctx: RoomContext, alert_id: int) -> HttpResponseBase:
     """Edit a draft alert."""
-    ctx = get_room_context(request, number)
     alert = staff.get_alert_or_404(ctx, alert_id)
     if alert.sent_at is not None:
         return redirect("crisis:alert", ctx.room.pk, alert.pk)
@@ -144,7 +133,7 @@ def _build_initial(initial: dict[str, Any], proposal: proposals.Proposal) -> dic
 def _order_page(
     request: HttpRequest, ctx: RoomContext, *, initial: dict[str, Any], zone: Zone | None = None, **options: Any
 ) -> HttpResponse:
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         OrderForm,
         title=_("Widen or change the order") if zone else _("Evacuate or shelter in place"),
@@ -156,26 +145,24 @@ def _order_page(
     )
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def end_order(request: HttpRequest, number: int, zone_id: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def end_order(request: HttpRequest, ctx: RoomContext, zone_id: int) -> HttpResponseBase:
     """Show who is not accounted for, then end an order, for all its area or for some of its streets."""
-    ctx = get_room_context(request, number)
     zone = _get_order_or_404(ctx, zone_id)
     if zone.ended_at is not None:
-        return redirect("crisis:zone", number, zone.pk)
+        return redirect("crisis:zone", ctx.room.pk, zone.pk)
     follows = queries.find_order_alert(zone)
-    form = ReturnForm(form_actions.get_post_data(request), zone=zone, can_split=follows is not None)
+    form = ReturnForm(form_pages.get_post_data(request), zone=zone, can_split=follows is not None)
 
     def save(data: dict[str, Any]) -> str:
         if follows is None:
             zones_actions.end_zone(zone=zone, user=ctx.user, role=ctx.role)
-            return reverse("crisis:people", args=[number])
+            return reverse("crisis:people", args=[ctx.room.pk])
         draft = replace(publication.build_cancel_draft(follows, form.list_kept_streets()), uid=data["form_key"])
         alert = publication.create_alert(room=ctx.room, user=ctx.user, draft=draft, follows=follows, is_end=True)
-        return reverse("crisis:alert", args=[number, alert.pk])
+        return reverse("crisis:alert", args=[ctx.room.pk, alert.pk])
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         title=_("Order the return home") if zone.is_evacuation else _("Lift the order"),

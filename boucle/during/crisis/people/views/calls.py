@@ -7,21 +7,19 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.people.actions import calls, rounds
 from boucle.during.crisis.people.forms import RoundForm
-from boucle.during.crisis.views import RoomContext, get_room_context, room_view
+from boucle.during.crisis.views import RoomContext, room_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.params import get_post_int
-from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_POST
-@room_view
-def next_call(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("POST")
+def next_call(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Reserve the next person to phone, and show their page."""
-    return redirect_to_next_call(request, get_room_context(request, number))
+    return redirect_to_next_call(request, ctx)
 
 
 def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
@@ -31,13 +29,11 @@ def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpRespons
     return redirect("crisis:people", ctx.room.pk)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def start_round(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def start_round(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Start a round of calls and visits, and set how often it repeats."""
-    ctx = get_room_context(request, number)
-    url = reverse("crisis:people", args=[number])
-    response = form_actions.form_page(
+    url = reverse("crisis:people", args=[ctx.room.pk])
+    response = form_pages.form_page(
         request,
         RoundForm,
         title=_("New round of calls"),
@@ -52,11 +48,9 @@ def start_round(request: HttpRequest, number: int) -> HttpResponseBase:
     return redirect_to_next_call(request, ctx) if is_calling else response
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def redirect_alert_calls(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def redirect_alert_calls(request: HttpRequest, ctx: RoomContext, alert_id: int) -> HttpResponseBase:
     """Lead to the list of people, where an alert's calls are made. POST records a call about the alert."""
-    ctx = get_room_context(request, number)
     alert = get_object_or_404(ctx.room.alerts, pk=alert_id, dispatch__isnull=False)
     posted = alert.calls.filter(pk=get_post_int(request, "call"))
     if case := Case.objects.filter(alert_calls__in=posted).first():

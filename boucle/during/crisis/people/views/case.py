@@ -9,7 +9,6 @@ from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, reports
@@ -22,20 +21,17 @@ from boucle.during.crisis.people.forms import CountsForm, StatusForm
 from boucle.during.crisis.people.views.calls import redirect_to_next_call
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.signals.actions import outcomes
-from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
-from boucle.foundation.core import phones
+from boucle.during.crisis.views import RoomContext, render_room, room_view
+from boucle.foundation.core import form_pages, phones
 from boucle.foundation.core.params import get_post_int, get_seen
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def case_detail(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def case_detail(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
     """Show a person, household, site or address, and record news of it. Reading its name is logged."""
-    ctx = get_room_context(request, number)
     case = get_case(ctx, pk)
-    data = form_actions.get_post_data(request)
+    data = form_pages.get_post_data(request)
     has_counts = data is not None and "expected" in data and case.kind == CaseKind.SITE
     source = StatusSource.CALL if case.phones and case.status not in engine.GRAVE else StatusSource.STAFF
     form = StatusForm(None if has_counts else data, initial={"source": source, "place": case.place})
@@ -52,7 +48,7 @@ def case_detail(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     context = {"form": form, "counts": counts, **_build_context(ctx, case)}
     context["shows_form"] = is_calling or data is not None
     context["save_label"] = _("Save, and go to the next call") if is_calling else ""
-    status = form_actions.get_form_status(counts if has_counts else form)
+    status = form_pages.get_form_status(counts if has_counts else form)
     return render_room(request, ctx, "crisis/people/case.html", context, status=status)
 
 
@@ -123,11 +119,9 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
     }
 
 
-@require_POST
-@room_view
-def act_on_case(request: HttpRequest, number: int, pk: int, verb: str) -> HttpResponseBase:
+@room_view("POST")
+def act_on_case(request: HttpRequest, ctx: RoomContext, pk: int, verb: str) -> HttpResponseBase:
     """Take charge of a case, put it outside its zone, or confirm or reject its link to another entry or a request."""
-    ctx = get_room_context(request, number)
     case = get_case(ctx, pk)
     other_id = get_post_int(request, "other")
 
@@ -148,5 +142,5 @@ def act_on_case(request: HttpRequest, number: int, pk: int, verb: str) -> HttpRe
         "unlink": lambda: links.separate(case=case, other=get_other()),
         "request": link_request,
     }
-    form_actions.run_with_message(request, _("Your changes are saved."), commands[verb])
-    return redirect("crisis:party", number, case.pk)
+    form_pages.run_with_message(request, _("Your changes are saved."), commands[verb])
+    return redirect("crisis:party", ctx.room.pk, case.pk)

@@ -21,8 +21,7 @@ from boucle.during.crisis.people.forms import StatusForm
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.team import queries as team_queries
 from boucle.during.crisis.team.views.joining import find_linked_team, render_closed
-from boucle.foundation.core import clock, page_cache, params
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import clock, form_pages, page_cache, params
 from boucle.foundation.tasks.views import MAX_LISTED_TASKS, answer_task
 
 FORM_METHODS = ["GET", "HEAD", "POST"]
@@ -75,7 +74,7 @@ def door_detail(request: HttpRequest, pk: int, key: str, door: int) -> HttpRespo
     if case is None:
         raise Http404
     found = _build_door(team, case)
-    form = StatusForm(form_actions.get_post_data(request))
+    form = StatusForm(form_pages.get_post_data(request))
     back = f"{team.path}?{urlencode({'street': case.street})}#door-{case.pk}"
     if form.is_valid():
         marks.mark_door(
@@ -90,7 +89,7 @@ def door_detail(request: HttpRequest, pk: int, key: str, door: int) -> HttpRespo
     access.log_access(situation=team.situation, cases=found.cases, user=None, team=team.name)
     context = {"form": form, "door": found, "row": found.row, "case": case, "back": back}
     context |= {"usual": found.usual_marks, "rare": found.rare_marks}
-    return _render(request, "crisis/people/door.html", team, context, form_actions.get_form_status(form))
+    return _render(request, "crisis/people/door.html", team, context, form_pages.get_form_status(form))
 
 
 def _build_doors_context(request: HttpRequest, team: Team) -> dict[str, Any]:

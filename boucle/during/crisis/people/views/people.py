@@ -7,7 +7,6 @@ from django.db.models import Q, QuerySet
 from django.http import HttpRequest, HttpResponseBase
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext, pgettext_lazy
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.cases import queries
 from boucle.during.cases import tally as cases_tally
@@ -21,14 +20,13 @@ from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.queries import select_to_phone
 from boucle.during.crisis.people.search import search_mentions
 from boucle.during.crisis.shelters.forms import SearchForm
-from boucle.during.crisis.views import get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages
 from boucle.foundation.situations.models import Situation
 
 PAGE_SIZE = 30
-FORM_METHODS = ["GET", "HEAD", "POST"]
 ALL, DOORS = "all", "doors"
 RELEASED_TABS = {"open": ALL, "known": CaseState.SAFE.value, "casualties": CaseState.CASUALTY.value}
 NOT_HOME = "return"
@@ -46,13 +44,11 @@ class Tab(NamedTuple):
     figure: str = ""
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def people_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """List people by state, gravest first. A search is posted, so that no name appears in a URL."""
-    ctx = get_room_context(request, number)
     situation = ctx.room.situation
-    search = SearchForm(form_actions.get_post_data(request))
+    search = SearchForm(form_pages.get_post_data(request))
     tally = cases_tally.count_cases(situation)
     context: dict[str, Any] = {"tally": tally, "search": search, "safe": figures.describe_safe(tally)}
     context["orders"] = orders_in_force = list(addresses.select_evacuated_zones(situation))
@@ -129,11 +125,9 @@ def _format_work(situation: Situation, tally: cases_tally.Tally, tab: str) -> st
     return figures.format_count(count, figures.qualify(is_at_least=is_at_least, repeated=0))
 
 
-@require_safe
-@room_view
-def access_log(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET")
+def access_log(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Show who has read names from the list of people."""
-    ctx = get_room_context(request, number)
     situation = ctx.room.situation
     accounts_rules.check_right(ctx.user, Right.DECIDE, territory_id=situation.territory_id, theme_id=None)
     page = Paginator(situation.case_accesses.select_related("user"), PAGE_SIZE).get_page(request.GET.get("page"))

@@ -15,7 +15,7 @@ from boucle.during.crisis.people import picker
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.shelters.queries import select_expected, select_offered
 from boucle.during.crisis.shelters.views.register import find_linked_shelter, get_hosted_shelter
-from boucle.during.crisis.views import get_room_context, room_view
+from boucle.during.crisis.views import RoomContext, room_view, staff_view
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import page_cache, text
 from boucle.foundation.core.languages import site_gettext
@@ -25,11 +25,9 @@ MAX_FIELDS, MAX_TYPED = 4, 200
 SAME_COPY = timedelta(hours=12)  # a device renews its copy every minute, and each entry lists every case
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def offer_cases(request: HttpRequest, number: int) -> HttpResponse:
+@room_view("GET", "POST")
+def offer_cases(request: HttpRequest, ctx: RoomContext) -> HttpResponse:
     """Return the cases that match the posted `typed` values or, to a GET, all of them for offline use. It is logged."""
-    ctx = get_room_context(request, number)
     return _answer(request, ctx.room.situation, ctx.user, None)
 
 
@@ -45,8 +43,7 @@ def offer_cases_by_link(request: HttpRequest, pk: int, key: str) -> HttpResponse
     return page_cache.mark_private(_answer(request, shelter.room.situation, None, shelter))
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def offer_cases_to_host(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     """Offer the people whom a shelter expects to the staff of its host, without phone or house number."""
     shelter, user = get_hosted_shelter(request, slug, pk)

@@ -4,36 +4,31 @@ from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.cases import queries
 from boucle.during.crisis.people.actions import access, placing
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.forms import PlacingForm
 from boucle.during.crisis.people.views.case import get_case
-from boucle.during.crisis.views import build_page_context, get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, build_page_context, render_room, room_view
 from boucle.foundation.core import phones
 from boucle.foundation.core.form_pages import form_page
 
 PAGE_SIZE = 30
 
 
-@require_safe
-@room_view
-def list_unplaced(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET")
+def list_unplaced(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """List the addresses that no team can be sent to yet, gravest first."""
-    ctx = get_room_context(request, number)
     cases = queries.rank(queries.select_unplaced(ctx.room.situation))
     page = Paginator(cases, PAGE_SIZE).get_page(request.GET.get("page"))
     access.log_access(situation=ctx.room.situation, cases=list(page), user=ctx.user)
     return render_room(request, ctx, "crisis/people/unplaced.html", {"page": page, "rows": list(map(Row, page))})
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def place_case(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def place_case(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
     """Pick the house of an unclear address, or drop a pin."""
-    ctx = get_room_context(request, number)
     case = get_case(ctx, pk)
     access.log_access(situation=ctx.room.situation, cases=[case], user=ctx.user)
     return form_page(
@@ -43,7 +38,7 @@ def place_case(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
         form_options={"case": case},
         save=lambda data: placing.place_case(case=case, chosen=data["location"], user=ctx.user),
         success=_("The address was placed."),
-        next_url=reverse("crisis:unplaced", args=[number]),
+        next_url=reverse("crisis:unplaced", args=[ctx.room.pk]),
         template="crisis/people/place.html",
         row=Row(case),
         phones=[phones.format_for_display(each, case.territory.country) for each in case.phones.splitlines()],

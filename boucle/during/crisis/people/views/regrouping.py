@@ -5,7 +5,6 @@ from typing import Any
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.during.cases import queries
 from boucle.during.cases.actions.reports import Report
@@ -16,20 +15,17 @@ from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.forms import CorrectionForm, SplitForm
 from boucle.during.crisis.people.views.case import get_case
 from boucle.during.crisis.shelters.forms import SearchForm
-from boucle.during.crisis.views import get_room_context, render_room, room_view
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.during.crisis.views import RoomContext, render_room, room_view
+from boucle.foundation.core import form_pages
 
-FORM_METHODS = ["GET", "HEAD", "POST"]
 MAX_RESULTS = 20
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def find_same(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def find_same(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
     """Search for the case that this one duplicates. At first, show those at its address."""
-    ctx = get_room_context(request, number)
     case = get_case(ctx, pk)
-    search = SearchForm(form_actions.get_post_data(request))
+    search = SearchForm(form_pages.get_post_data(request))
     query = search.cleaned_data["query"] if search.is_valid() else case.address or case.name
     linkable = queries.select_known(ctx.room.situation).filter(queries.IS_NAMED).exclude(pk=case.pk).values("pk")
     found = list(queries.search(ctx.room.situation, query).filter(pk__in=linkable)[:MAX_RESULTS])
@@ -38,46 +34,42 @@ def find_same(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     return render_room(request, ctx, "crisis/people/same.html", context)
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def split_case(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def split_case(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
     """Follow some of a household's people apart, as when one goes to hospital."""
-    ctx = get_room_context(request, number)
     case = get_case(ctx, pk)
     members = {each.pk: each for each in Case.objects.filter(queries.match_group(case)).exclude(contact=None)}
     access.log_access(situation=ctx.room.situation, cases=[case, *members.values()], user=ctx.user)
-    url = reverse("crisis:party", args=[number, case.pk])
+    url = reverse("crisis:party", args=[ctx.room.pk, case.pk])
 
     def save(data: dict[str, Any]) -> Case:
         report = Report(source=StatusSource.STAFF, user=ctx.user, status=data["status"], place=data["place"])
         who = {"member": members.get(data["member"]), "name": data["name"], "size": data["size"]}
         return splits.split_household(case=case, report=report, form_key=data["form_key"], **who)
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         SplitForm,
         title=_("Separate the people"),
         lede=Row(case).heading,
         save=save,
         success=_("They are now followed apart."),
-        next_url=lambda rest: reverse("crisis:party", args=[number, rest.pk]),
+        next_url=lambda rest: reverse("crisis:party", args=[ctx.room.pk, rest.pk]),
         form_options={"members": list(members.values())},
         submit_label=_("Separate"),
         cancel_url=url,
     )
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def correct_case(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def correct_case(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
     """Correct a household's name, address or number of people."""
-    ctx = get_room_context(request, number)
     case = get_case(ctx, pk)
     if case.kind in (CaseKind.ADDRESS, CaseKind.SITE):
         raise Http404
     access.log_access(situation=ctx.room.situation, cases=[case], user=ctx.user)
-    url = reverse("crisis:party", args=[number, case.pk])
-    return form_actions.form_page(
+    url = reverse("crisis:party", args=[ctx.room.pk, case.pk])
+    return form_pages.form_page(
         request,
         CorrectionForm,
         title=_("Correct this entry"),

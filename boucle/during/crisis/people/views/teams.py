@@ -8,7 +8,6 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.during.cases import queries
 from boucle.during.cases.enums import StatusSource
@@ -31,30 +30,24 @@ from boucle.during.crisis.views import (
     RoomContext,
     build_page_context,
     build_room_renderer,
-    get_room_context,
     render_room,
     room_view,
 )
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import params
+from boucle.foundation.core import form_pages, params
 from boucle.foundation.core.shortcuts import build_shared_url, or_404
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.tasks.models import Task
 
-FORM_METHODS = ["GET", "HEAD", "POST"]
 
-
-@require_http_methods(FORM_METHODS)
-@room_view
-def team_list(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def team_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """List the teams with their members, streets and tasks. A POST gives streets, or manages who may join."""
-    ctx = get_room_context(request, number)
     room = ctx.room
     territory = ctx.room.situation.territory
     if _run_command(request, ctx):
-        return redirect("crisis:field_staff", number)
+        return redirect("crisis:field_staff", ctx.room.pk)
     streets = doors.list_streets(room.situation)
     form = TeamForm(request.POST if "name" in request.POST else None, streets=[each["street"] for each in streets])
     link_form = LinkForm(
@@ -71,22 +64,20 @@ def team_list(request: HttpRequest, number: int) -> HttpResponseBase:
     def open_link(data: dict[str, Any]) -> None:
         members.open_link(room=room, user=ctx.user, phone=data["phone"])
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form if form.is_bound else link_form,
         save=give_streets if form.is_bound else open_link,
-        next_url=reverse("crisis:field_staff", args=[number]),
+        next_url=reverse("crisis:field_staff", args=[ctx.room.pk]),
         template="crisis/team/teams.html",
         renderer=build_room_renderer(ctx),
         get_context=lambda: _build_list_context(request, ctx, streets) | {"form": form, "link_form": link_form},
     )
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def team_sheet(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def team_sheet(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
     """Show a team's link, members, tasks and doors, to print. A POST disables or replaces the link."""
-    ctx = get_room_context(request, number)
     situation = ctx.room.situation
     found = get_object_or_404(situation.teams, pk=pk)
     team = found.merged_into or found
@@ -96,7 +87,7 @@ def team_sheet(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
         return redirect(request.path)
     if request.method == "POST":
         team_actions.dismiss_team(team=team, user=ctx.user)
-        return redirect("crisis:field_staff", number)
+        return redirect("crisis:field_staff", ctx.room.pk)
     roster = or_404(rosters.find_roster(team))
     members.log_reading(contacts=[line.member.contact for line in roster.lines], user=ctx.user)
     waiting = [door for door in doors.list_doors(list(queries.select_doors(situation, team.streets))) if door.is_open]
@@ -114,11 +105,9 @@ def team_sheet(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     return render_room(request, ctx, "crisis/team/sheet.html", context)
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def send_team(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def send_team(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
     """Send a team to a person, a household or an address of the list of people."""
-    ctx = get_room_context(request, number)
     case = or_404(queries.select_roots(queries.select_known(ctx.room.situation).filter(pk=pk)).first())
 
     def save(data: dict[str, Any]) -> None:
@@ -131,13 +120,13 @@ def send_team(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
         if not (task.detail or case.address):
             messages.warning(request, _("This task has no place. Add one to the signal: the team will be sent it."))
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         SendTeamForm,
         form_options={"initial": {"title": _("Go and help: entry no. %(number)d") % {"number": case.pk}}},
         save=save,
         success=_("Your changes are saved."),
-        next_url=reverse("crisis:party", args=[number, case.pk]),
+        next_url=reverse("crisis:party", args=[ctx.room.pk, case.pk]),
         template="crisis/people/team.html",
         get_context=lambda: {**build_page_context(ctx), "case": case},
     )

@@ -8,10 +8,9 @@ from django.urls import reverse
 from django.utils.dateparse import parse_datetime
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
-from django.views.decorators.http import require_safe
 
 from boucle.during.crisis.reports import figures
-from boucle.during.crisis.views import get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, render_room, room_view
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
@@ -32,11 +31,9 @@ FICHE_FILTERS = {
 }
 
 
-@require_safe
-@room_view
-def task_list(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET")
+def task_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """List the situation's tasks behind a report figure."""
-    ctx = get_room_context(request, number)
     chosen = request.GET.get("show", "")
     chosen = chosen if chosen in TASK_FILTERS else "open"
     conditions = {
@@ -58,11 +55,9 @@ def _parse_since(request: HttpRequest, default: datetime) -> datetime:
     return found if found and found.tzinfo else default
 
 
-@require_safe
-@room_view
-def fiche_list(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET")
+def fiche_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """List the situation's published or pending fiches behind a report figure."""
-    ctx = get_room_context(request, number)
     chosen = request.GET.get("show", "")
     chosen = chosen if chosen in FICHE_FILTERS else State.PUBLISHED.value
     rows = figures.select_fiches(ctx.room).filter(state=chosen).select_related("territory", "theme")

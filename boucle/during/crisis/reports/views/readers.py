@@ -16,12 +16,11 @@ from boucle.during.crisis.reports import queries
 from boucle.during.crisis.reports.actions import readers
 from boucle.during.crisis.reports.forms import ReaderForm
 from boucle.during.crisis.reports.views import reports
-from boucle.during.crisis.views import room_view
+from boucle.during.crisis.views import staff_view
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -75,8 +74,7 @@ def unsubscribe(request: HttpRequest, token: str) -> HttpResponseBase:
     return page_cache.mark_private(layout.render_page(request, "crisis/reports/leave.html", context))
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def reader_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List and manage a territory's report readers. Email addresses are shown on request, and that access is logged."""
     territory = territories_queries.find_by_slug(slug)
@@ -98,7 +96,7 @@ def reader_list(request: HttpRequest, slug: str) -> HttpResponseBase:
             lifecycle_actions.log_contact_access(contacts=[reader.contact for reader in found], reader=user)
         return {"place": territory, "readers": found, "shows_contacts": shows_contacts}
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: readers.add_reader(territory=territory, user=user, **data),
@@ -115,11 +113,11 @@ def _keep_or_remove_readers(request: HttpRequest, territory: Territory, user: Us
         message = ngettext(
             "One address is kept for a year more.", "%(count)d addresses are kept for a year more.", count
         )
-        form_actions.run_with_message(request, message % {"count": count}, lambda: None)
+        form_pages.run_with_message(request, message % {"count": count}, lambda: None)
         return
     found = Reader.objects.filter(territory=territory, pk=get_post_int(request, "reader")).first()
     if found is not None:
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request,
             _("Removed from the list, and the address deleted."),
             lambda: readers.remove_reader(reader=found, user=user),

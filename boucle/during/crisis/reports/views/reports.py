@@ -9,7 +9,6 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.during.crisis import rules
@@ -21,12 +20,10 @@ from boucle.during.crisis.reports.actions import drafts, emails, signatures
 from boucle.during.crisis.reports.exports import edxl, pdf
 from boucle.during.crisis.reports.forms import CONFIDENCES, SEVERITIES, ReportForm
 from boucle.during.crisis.signals import privacy
-from boucle.during.crisis.views import RoomContext, build_room_renderer, get_room_context, render_room, room_view
-from boucle.foundation.core import downloads, page_cache
+from boucle.during.crisis.views import RoomContext, build_room_renderer, render_room, room_view
+from boucle.foundation.core import downloads, form_pages, page_cache
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.actions import contact
-from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.messages.enums import DeliveryState
 
 EXPORTERS = {
@@ -44,11 +41,9 @@ def _get_report_or_404(ctx: RoomContext, uid: UUID) -> SituationReport:
     return report
 
 
-@require_safe
-@room_view
-def report_list(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET")
+def report_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """List the room's situation reports: the draft and who must act on it, then the signed ones."""
-    ctx = get_room_context(request, number)
     draft = queries.find_draft(ctx.room)
     reports = list(queries.select_reports(ctx.room).exclude(signed_at=None).order_by("-number"))
     context = {
@@ -60,24 +55,19 @@ def report_list(request: HttpRequest, number: int) -> HttpResponseBase:
     return render_room(request, ctx, "crisis/reports/list.html", context)
 
 
-@require_POST
-@room_view
-def create_report(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("POST")
+def create_report(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Start a draft situation report, or open the existing one."""
-    ctx = get_room_context(request, number)
-    try:
-        draft = drafts.get_or_create_draft(room=ctx.room, user=ctx.user)
-    except NotAllowedError as error:
-        messages.error(request, str(error))
-        return redirect("crisis:reports", number)
-    return redirect("crisis:write_report", number, draft.uid)
+    if saved := form_pages.run_with_message(
+        request, "", lambda: drafts.get_or_create_draft(room=ctx.room, user=ctx.user)
+    ):
+        return redirect("crisis:write_report", ctx.room.pk, saved.result.uid)
+    return redirect("crisis:reports", ctx.room.pk)
 
 
-@require_safe
-@room_view
-def report_detail(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
+@room_view("GET")
+def report_detail(request: HttpRequest, ctx: RoomContext, uid: UUID) -> HttpResponseBase:
     """Show a situation report as its readers get it, with the changes since the previous one."""
-    ctx = get_room_context(request, number)
     report = _get_report_or_404(ctx, uid)
     is_signed = report.signed_at is not None
     if not is_signed and not ctx.room.situation.is_closed:
@@ -144,17 +134,13 @@ def _diff_texts(before: str, after: str) -> list[moderation_engine.DiffChunk]:
     return moderation_engine.diff_texts(before, after) if before and before != after else []
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
+@room_view("GET", "POST")
+def edit_report(request: HttpRequest, ctx: RoomContext, uid: UUID) -> HttpResponseBase:
     """Edit the draft situation report. The text is saved whichever button is pressed."""
-    ctx = get_room_context(request, number)
     report = _get_report_or_404(ctx, uid)
     if report.signed_at is not None and request.method != "POST":
-        return redirect("crisis:report", number, uid)
-    form = ReportForm(
-        form_actions.get_post_data(request), report=report, last=queries.find_last_signed(ctx.room, report)
-    )
+        return redirect("crisis:report", ctx.room.pk, uid)
+    form = ReportForm(form_pages.get_post_data(request), report=report, last=queries.find_last_signed(ctx.room, report))
 
     def write(_data: dict[str, Any]) -> list[str]:
         conflicts = list(drafts.update_draft(report=report, user=ctx.user, draft=form.build_draft(request.POST)))
@@ -168,11 +154,11 @@ def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
             message = _("Someone else edited “%(title)s” at the same time. Both texts are shown: keep what is correct.")
             messages.warning(request, message % {"title": title})
         is_submitted = request.POST.get("do") == "ready" and not conflicts
-        page = reverse("crisis:report" if is_submitted else "crisis:write_report", args=[number, uid])
+        page = reverse("crisis:report" if is_submitted else "crisis:write_report", args=[ctx.room.pk, uid])
         # Tells the browser to drop its local copy.
         return redirect(f"{page}?kept" if request.POST.get("kept") else page)
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=write,
@@ -195,11 +181,9 @@ def _build_editor_context(report: SituationReport, form: ReportForm) -> dict[str
     }
 
 
-@require_POST
-@room_view
-def sign_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
+@room_view("POST")
+def sign_report(request: HttpRequest, ctx: RoomContext, uid: UUID) -> HttpResponseBase:
     """Sign a situation report. It is then emailed to its readers, unless the user unticked that option."""
-    ctx = get_room_context(request, number)
     report = _get_report_or_404(ctx, uid)
     version = get_post_int(request, "version")
 
@@ -209,19 +193,17 @@ def sign_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
             report=report, user=ctx.user, version=version, role=ctx.role, override_reason=reason
         )
 
-    signed = form_actions.run_with_message(request, _("The report is signed."), sign)
+    signed = form_pages.run_with_message(request, _("The report is signed."), sign)
     if signed and "send" in request.POST:
         _flash_queued_count(request, emails.send_report(report=signed.result, user=ctx.user))
-    return redirect("crisis:report", number, uid)
+    return redirect("crisis:report", ctx.room.pk, uid)
 
 
-@require_POST
-@room_view
-def send_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
+@room_view("POST")
+def send_report(request: HttpRequest, ctx: RoomContext, uid: UUID) -> HttpResponseBase:
     """Email a signed report to the readers who have not had it yet."""
-    ctx = get_room_context(request, number)
     _flash_queued_count(request, emails.send_report(report=_get_report_or_404(ctx, uid), user=ctx.user))
-    return redirect("crisis:report", number, uid)
+    return redirect("crisis:report", ctx.room.pk, uid)
 
 
 def _flash_queued_count(request: HttpRequest, count: int) -> None:
@@ -229,11 +211,10 @@ def _flash_queued_count(request: HttpRequest, count: int) -> None:
     messages.success(request, message if count else _("No new recipients."))
 
 
-@require_safe
-@room_view
-def download_report(request: HttpRequest, number: int, uid: UUID, form: str) -> HttpResponseBase:
+@room_view("GET")
+def download_report(request: HttpRequest, ctx: RoomContext, uid: UUID, form: str) -> HttpResponseBase:
     """Download a situation report as PDF, JSON or XML."""
-    return build_file_response(_get_report_or_404(get_room_context(request, number), uid), form)
+    return build_file_response(_get_report_or_404(ctx, uid), form)
 
 
 def build_file_response(report: SituationReport, extension: str) -> HttpResponse:

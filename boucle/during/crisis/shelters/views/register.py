@@ -23,18 +23,17 @@ from boucle.during.crisis.shelters import exports, queries, rules, vulnerable
 from boucle.during.crisis.shelters.actions import identity, register
 from boucle.during.crisis.shelters.forms import MAX_NOTE_LENGTH, HouseholdForm, PaperForm, SearchForm
 from boucle.during.crisis.shelters.registry import find_shelter
-from boucle.during.crisis.views import get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, render_room, room_view, staff_view
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import page_cache, text
+from boucle.foundation.core import form_pages, page_cache, text
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.documents.responses import send_document
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
@@ -45,11 +44,9 @@ PAGE_SIZE = 30
 Renderer = Callable[[dict[str, Any], int], HttpResponse]
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def shelter_register(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def shelter_register(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
     """Check households in and out. `?paper` returns the blank register as PDF. Reading names is logged."""
-    ctx = get_room_context(request, number)
 
     def render_page(context: dict[str, Any], status: int) -> HttpResponse:
         context["offers_url"] = reverse("crisis:offers", args=[ctx.room.pk])
@@ -62,8 +59,7 @@ def shelter_register(request: HttpRequest, number: int, pk: int) -> HttpResponse
     return _serve_register(request, shelter, ctx.user, render_page)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def hosted_register(request: HttpRequest, slug: str, pk: int) -> HttpResponseBase:
     """Keep the register of a shelter that the town runs for another's crisis. Reading names is logged."""
     shelter, user = get_hosted_shelter(request, slug, pk)
@@ -139,19 +135,17 @@ def _serve_register(
     initial = household and {**vars(household), "location": household.location}
     form = HouseholdForm(post if "name" in post else None, territory=territory, country=country, initial=initial)
     paper = PaperForm(post if "lines" in post else None, territory=territory, country=country, auto_id="paper_%s")
-    if form_actions.run_form_action(form, lambda: _save_household(request, shelter, household, user, form)):
+    if form_pages.run_form_action(form, lambda: _save_household(request, shelter, household, user, form)):
         return redirect(request.path)
-    if paper.is_checked and form_actions.run_form_action(paper, lambda: _save_paper(request, shelter, user, paper)):
+    if paper.is_checked and form_pages.run_form_action(paper, lambda: _save_paper(request, shelter, user, paper)):
         return redirect(request.path)
     unsaved = [*([_build_unvalidated_draft(post)] if form.is_bound else []), *paper.list_unsaved_drafts()]
     if unsaved and register.report_unsaved_danger(shelter=shelter, drafts=unsaved):
         _flash_danger(request)
     context = {"shelter": shelter, "form": form, "paper": paper, "edited": household}
     if paper.is_bound:
-        return render_page(
-            context | _build_preview(paper), form_actions.get_form_status(paper) if paper.errors else 200
-        )
-    return render_page(context | _build_listing(request, shelter, user), form_actions.get_form_status(form))
+        return render_page(context | _build_preview(paper), form_pages.get_form_status(paper) if paper.errors else 200)
+    return render_page(context | _build_listing(request, shelter, user), form_pages.get_form_status(form))
 
 
 def _build_unvalidated_draft(post: QueryDict) -> register.HouseholdDraft:
@@ -246,4 +240,4 @@ def _run_household_command(request: HttpRequest, household: Household | None, us
     if household is None or request.POST["do"] not in commands:
         messages.error(request, _("This household is no longer in this register."))
     else:
-        form_actions.run_with_message(request, _("Register updated."), commands[request.POST["do"]])
+        form_pages.run_with_message(request, _("Register updated."), commands[request.POST["do"]])

@@ -9,7 +9,6 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.before.plans.entries import presets
 from boucle.before.town.models import Refuge
@@ -27,45 +26,43 @@ from boucle.during.crisis.views import (
     RoomContext,
     build_page_context,
     build_room_renderer,
-    get_room_context,
     room_view,
+    staff_view,
 )
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import build_shared_url, or_404
-from boucle.foundation.lifecycle.views import form_actions
 
 MAX_RESULTS = 50
 MAX_ACCESSES = 50
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def shelter_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """List the shelters, open one, or search their registers. A search is a POST, so that no name is in a URL."""
-    ctx = get_room_context(request, number)
     room = ctx.room
     territory = room.situation.territory
     post = request.POST
     if "refuge" in post:
         refuges = presets.select_usable_entries(Refuge, territory)
         refuge = get_object_or_404(refuges, pk=get_post_int(request, "refuge"))
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, "", lambda: _flash_opening(request, *opening.open_refuge(room=room, user=ctx.user, refuge=refuge))
         )
-        return redirect("crisis:board" if "overview" in post else "crisis:shelters", number)
+        return redirect("crisis:board" if "overview" in post else "crisis:shelters", ctx.room.pk)
     form = ShelterForm(post if "name" in post else None, territory=territory, country=territory.country)
 
     def open_from_form(data: dict[str, Any]) -> None:
         draft = form.build_draft()
-        key = uuid5(data["form_key"], f"{number} {draft}")
+        key = uuid5(data["form_key"], f"{ctx.room.pk} {draft}")
         _flash_opening(request, *opening.open_shelter(room=room, user=ctx.user, draft=draft, form_key=key))
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=open_from_form,
-        next_url=reverse("crisis:shelters", args=[number]),
+        next_url=reverse("crisis:shelters", args=[ctx.room.pk]),
         template="crisis/shelters/list.html",
         renderer=build_room_renderer(ctx),
         get_context=lambda: _describe_shelters(request, ctx),
@@ -109,22 +106,19 @@ def _search(form: SearchForm, shelters: list[Shelter], ctx: RoomContext) -> dict
     return {"search": form, "found": found, "found_count": matches.count(), "has_searched": True}
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def shelter_settings(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+@room_view("GET", "POST")
+def shelter_settings(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
     """Edit, close or reopen a shelter; create or revoke its check-in link; read its access log."""
-    ctx = get_room_context(request, number)
     shelter = or_404(find_shelter(ctx.room.shelters.all(), pk))
-    context = {**build_page_context(ctx), "register_url": reverse("crisis:shelter", args=[number, shelter.pk])}
+    context = {**build_page_context(ctx), "register_url": reverse("crisis:shelter", args=[ctx.room.pk, shelter.pk])}
     if "overview" in request.POST and (command := _find_command(request, shelter, ctx.user, [])):
-        form_actions.run_with_message(request, *command)
-        return redirect("crisis:board", number)
-    list_url = reverse("crisis:shelters", args=[number])
+        form_pages.run_with_message(request, *command)
+        return redirect("crisis:board", ctx.room.pk)
+    list_url = reverse("crisis:shelters", args=[ctx.room.pk])
     return _serve_settings(request, shelter, ctx.user, "crisis/shelters/settings.html", context, list_url)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def hosted_settings(request: HttpRequest, slug: str, pk: int) -> HttpResponseBase:
     """Edit, share or close a shelter that the town runs for another's crisis."""
     shelter, user = get_hosted_shelter(request, slug, pk)
@@ -139,9 +133,9 @@ def _serve_settings(
     others = queries.list_alternatives(shelter)
     destinations = [each for each in others if each.room_id == shelter.room_id or rules.can_operate(each.room, user)]
     if command := _find_command(request, shelter, user, destinations):
-        form_actions.run_with_message(request, *command)
+        form_pages.run_with_message(request, *command)
         return redirect(request.path)
-    form = EditShelterForm(form_actions.get_post_data(request), shelter=shelter)
+    form = EditShelterForm(form_pages.get_post_data(request), shelter=shelter)
 
     def save(data: dict[str, Any]) -> None:
         opening.update_shelter(shelter=shelter, user=user, draft=form.build_draft(), point=data["point"])
@@ -161,7 +155,7 @@ def _serve_settings(
             "accesses": shelter.accesses.select_related("user")[:MAX_ACCESSES],
         }
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=save,

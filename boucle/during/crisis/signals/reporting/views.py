@@ -11,11 +11,11 @@ from django.utils.translation import gettext_lazy
 from boucle.during.crisis.models import Observation
 from boucle.during.crisis.signals.reporting import actions, progress
 from boucle.during.crisis.signals.reporting.forms import CorrectReportForm
+from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.addresses import reader
@@ -70,7 +70,7 @@ class ReportPages(ContributionPages):
         }
         initial["location"] = reader.read_address(row.address, row.territory).with_position(row.lat, row.lon)
         return CorrectReportForm(
-            form_actions.get_post_data(request), request.FILES or None, territory=row.territory, initial=initial
+            form_pages.get_post_data(request), request.FILES or None, territory=row.territory, initial=initial
         )
 
     def save_form(self, own: Observation, form: CorrectReportForm, by: rules.Principal) -> None:
@@ -93,7 +93,7 @@ class ReportPages(ContributionPages):
         if request.method != "POST":
             return self.render_with_row(request, "ask", own, secret, {"what": what, "is_emergency": True})
         act = actions.defer_erasure if what == "erase" else options["act"]
-        form_actions.run_with_message(request, "", lambda: act(contribution=own.contribution, by=by))
+        form_pages.run_with_message(request, "", lambda: act(contribution=own.contribution, by=by))
         return redirect(self.build_private_path(secret))
 
     def render_receipt(self, request: HttpRequest, result: ProposalResult, context: dict[str, Any]) -> HttpResponseBase:

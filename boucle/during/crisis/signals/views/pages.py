@@ -8,7 +8,6 @@ from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_safe
 
 from boucle.during.crisis.enums import (
     EMERGENCY_SERVICES,
@@ -20,7 +19,7 @@ from boucle.during.crisis.enums import (
 from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.signals import queries, queue, suggestions
 from boucle.during.crisis.signals.actions import sms, triage
-from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, render_room, room_view
 from boucle.foundation.core import ids
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.params import get_seen, parse_int
@@ -53,17 +52,15 @@ def _describe_departure(ctx: RoomContext, signal: int) -> str:
     return _("This signal was transferred to %(place)s.") % {"place": place} if place else ""
 
 
-@require_safe
-@room_view
-def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+@room_view("GET")
+def signal_detail(request: HttpRequest, ctx: RoomContext, signal: int) -> HttpResponseBase:
     """Show a signal with its messages, tasks and similar signals. A merged signal redirects to its target."""
-    ctx = get_room_context(request, number)
     if message := _describe_departure(ctx, signal):
         messages.info(request, message)
-        return redirect("crisis:signals", number)
+        return redirect("crisis:signals", ctx.room.pk)
     found = get_signal_or_404(request, ctx, signal)
     if found.merged_into is not None:
-        return redirect("crisis:signal", number, found.merged_into.pk)
+        return redirect("crisis:signal", ctx.room.pk, found.merged_into.pk)
     return render_signal(request, ctx, found.pk)
 
 
@@ -116,11 +113,9 @@ def build_signal_context(ctx: RoomContext, found: Signal, message_rows: list[que
     }
 
 
-@require_safe
-@room_view
-def message_photo(request: HttpRequest, number: int, message: int) -> HttpResponse:
+@room_view("GET")
+def message_photo(request: HttpRequest, ctx: RoomContext, message: int) -> HttpResponse:
     """Serve a message's photo."""
-    ctx = get_room_context(request, number)
     rows = Message.objects.filter(room=ctx.room, pk=message)
     own, observed = rows.values_list("photo", "contribution__observation__photo").first() or (None, None)
     photo = own or observed

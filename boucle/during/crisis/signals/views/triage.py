@@ -9,7 +9,6 @@ from django.http import HttpRequest, HttpResponseBase, QueryDict
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_POST
 
 from boucle.during.cases.engine import GRAVE
 from boucle.during.cases.forms import FALSE_ALARM, bind_outcomes
@@ -19,24 +18,22 @@ from boucle.during.crisis.signals.actions import calls, membership, outcomes, sm
 from boucle.during.crisis.signals.forms import CommandForm, TriageForm
 from boucle.during.crisis.signals.views.pages import get_signal_or_404, render_signal
 from boucle.during.crisis.team.views.feedback import flash_task_reach
-from boucle.during.crisis.views import RoomContext, get_room_context, room_view
+from boucle.during.crisis.views import RoomContext, room_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 
 Data = dict[str, Any]  # a cleaned `CommandForm`
 
 
-@require_POST
-@room_view
-def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+@room_view("POST")
+def triage_signal(request: HttpRequest, ctx: RoomContext, signal: int) -> HttpResponseBase:
     """Correct a signal's automatic classification or mark it read, then return to the same place in the queue."""
-    ctx = get_room_context(request, number)
     found = get_signal_or_404(request, ctx, signal)
     changes = TriageForm.parse(request)
     queue_query = changes.pop("back", None)
     outcome = changes.pop("outcome", "")
-    is_done = form_actions.run_with_message(
+    is_done = form_pages.run_with_message(
         request,
         _("Your changes are saved.") if queue_query is None else "",
         lambda: (
@@ -48,25 +45,23 @@ def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
     if outcome:  # the user is reading on, in order to close the signal
         return render_signal(request, ctx, signal, refused={"outcome": outcome})
     if queue_query is None:
-        return redirect("crisis:signal", number, signal)
+        return redirect("crisis:signal", ctx.room.pk, signal)
     query = QueryDict(queue_query).urlencode()
-    return redirect(f"{reverse('crisis:signals', args=[number])}?{query}{f'#s{signal}' if is_done else ''}")
+    return redirect(f"{reverse('crisis:signals', args=[ctx.room.pk])}?{query}{f'#s{signal}' if is_done else ''}")
 
 
-@require_POST
-@room_view
-def act_on_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+@room_view("POST")
+def act_on_signal(request: HttpRequest, ctx: RoomContext, signal: int) -> HttpResponseBase:
     """End, reopen, merge or split a signal, assign a task or log a message. The POST field `do` selects the action."""
-    ctx = get_room_context(request, number)
     found = get_signal_or_404(request, ctx, signal)
     data = CommandForm.parse(request)
     handler = or_404(HANDLERS.get(data["do"]))
-    saved = form_actions.run_with_message(
+    saved = form_pages.run_with_message(
         request, _("Your changes are saved."), lambda: handler(request, ctx, found, data) or found
     )
     if not saved and (data["do"] == "end" or data["to"]):
-        return render_signal(request, ctx, signal, refused=data, status=form_actions.STATUS_CONFLICT)
-    return redirect("crisis:signal", number, saved.result.pk if saved else found.pk)
+        return render_signal(request, ctx, signal, refused=data, status=form_pages.STATUS_CONFLICT)
+    return redirect("crisis:signal", ctx.room.pk, saved.result.pk if saved else found.pk)
 
 
 def _get_message(signal: Signal, data: Data) -> Message:

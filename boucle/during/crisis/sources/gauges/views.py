@@ -4,7 +4,6 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.before.plans import rules as plans_rules
 from boucle.before.plans.models import Scenario
@@ -17,20 +16,19 @@ from boucle.during.crisis.sources.forms import CommandForm
 from boucle.during.crisis.sources.gauges import charts, queries
 from boucle.during.crisis.sources.gauges.forms import GaugeForm
 from boucle.during.crisis.sources.views import get_territory_and_user
-from boucle.during.crisis.views import room_view
+from boucle.during.crisis.views import staff_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def choose_gauge(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Add a river gauge by its code. With `search`, ask the country's networks for the stations near the territory."""
     territory, user = get_territory_and_user(request, slug)
     sources_actions.check_manage_sources(territory, user)
     is_search = CommandForm.parse(request)["search"]
     stations, errors = clients.search_stations(territory) if is_search else ([], {})
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         GaugeForm() if is_search else GaugeForm,
         save=lambda data: sources_actions.add_gauge(territory=territory, user=user, **data),
@@ -45,8 +43,7 @@ def choose_gauge(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
 
 
-@require_safe
-@room_view
+@staff_view("GET")
 def gauge_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Show a gauge's heights over three days. Thresholds are shown for the plans that the member may read."""
     territory, user = get_territory_and_user(request, slug)

@@ -7,7 +7,6 @@ from django.forms import Form
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.before.plans import rules as plans_rules
 from boucle.before.plans.activation.views import activations
@@ -17,15 +16,14 @@ from boucle.during.crisis.sources.forms import CommandForm
 from boucle.during.crisis.sources.gauges import queries as gauges_queries
 from boucle.during.crisis.sources.proposals import actions, on_call, queries
 from boucle.during.crisis.sources.proposals.forms import DeclineForm, GaugeTriggerForm, WarningTriggerForm
-from boucle.during.crisis.views import room_view
+from boucle.during.crisis.views import staff_view
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages
 
 HISTORY_LENGTH = 10
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
+@staff_view("GET", "POST")
 def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Show a scenario's triggers and proposals. A POST adds or removes a trigger, or declines the proposals."""
     plan = activations.get_staff_plan(request, slug, must_manage=request.method == "POST")
@@ -42,7 +40,7 @@ def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBa
     if action == "remove":
         _remove_trigger(request, scenario, command["trigger"])
     if action == "remove" or (
-        form and form_actions.run_form_action(form, lambda: _add_trigger_or_decline(request, scenario, form, stations))
+        form and form_pages.run_form_action(form, lambda: _add_trigger_or_decline(request, scenario, form, stations))
     ):
         actions.evaluate_triggers()
         return redirect("crisis:triggers", plan.slug, scenario.pk)
@@ -63,7 +61,7 @@ def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBa
         "can_manage": plans_rules.can_manage(plan, request.user),
     }
     return render(
-        request, "crisis/sources/triggers.html", context, status=form_actions.get_form_status(form) if form else 200
+        request, "crisis/sources/triggers.html", context, status=form_pages.get_form_status(form) if form else 200
     )
 
 

@@ -14,11 +14,10 @@ from boucle.during.crisis.subscribers import queries, web_push
 from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.during.crisis.subscribers.forms import CodeForm, SignUpForm
 from boucle.during.crisis.views import get_watched_territory
-from boucle.foundation.core import restores
+from boucle.foundation.core import form_pages, restores
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.views import layout
 from boucle.foundation.sms import queries as sms_queries
@@ -39,7 +38,7 @@ def sign_up(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Sign up for alerts by SMS, email or push notification."""
     territory = get_watched_territory(slug)
     layout.set_page_territory(request, territory)
-    form = SignUpForm(form_actions.get_post_data(request), territory=territory)
+    form = SignUpForm(form_pages.get_post_data(request), territory=territory)
 
     def save(_data: dict[str, Any]) -> AlertSubscriber:
         if not guard_actions.allow_request(request, scope="alerts", limit=MAX_SIGN_UPS_AN_HOUR):
@@ -51,7 +50,7 @@ def sign_up(request: HttpRequest, slug: str) -> HttpResponseBase:
             return redirect(queries.build_manage_path(subscriber.pk))
         return redirect("crisis:confirm_subscription", queries.PENDING_SIGNER.sign(subscriber.pk))
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=save,
@@ -73,7 +72,7 @@ def confirm_subscription(request: HttpRequest, token: str) -> HttpResponseBase:
     if subscriber is None:
         return render(request, "messages/expired.html", status=404)
     layout.set_page_territory(request, subscriber.territory)
-    form = CodeForm(form_actions.get_post_data(request), initial={"code": request.GET.get("code", "")[:6]})
+    form = CodeForm(form_pages.get_post_data(request), initial={"code": request.GET.get("code", "")[:6]})
 
     def get_context() -> dict[str, Any]:
         key = f"alert-code:{subscriber.pk}"
@@ -83,7 +82,7 @@ def confirm_subscription(request: HttpRequest, token: str) -> HttpResponseBase:
         has_failed = is_held or (sms and sms.needs_call) or (email and email.delivery_state == "failed")
         return {"subscriber": subscriber, "has_failed": has_failed}
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: subscriptions.confirm_code(subscriber=subscriber, code=data["code"]),

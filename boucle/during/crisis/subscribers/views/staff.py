@@ -6,7 +6,6 @@ from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.commons.imports.views import Undo, import_page
 from boucle.during.crisis.enums import AlertChannel
@@ -14,24 +13,21 @@ from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers import queries
 from boucle.during.crisis.subscribers.actions import importer, subscriptions
 from boucle.during.crisis.subscribers.forms import EnrolForm, ImportForm
-from boucle.during.crisis.views import room_view
+from boucle.during.crisis.views import staff_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import text
+from boucle.foundation.core import form_pages, text
 from boucle.foundation.core.params import get_post_int
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.territories.models import Territory
 
-FORM_METHODS = ["GET", "HEAD", "POST"]
 PAGE_SIZE = 50
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
+@staff_view("GET", "POST")
 def subscriber_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Count a territory's alert subscribers; search, enrol, import or remove them."""
     territory = get_object_or_404(Territory, slug=slug)
@@ -46,7 +42,7 @@ def subscriber_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         messages.success(request, _("This subscription is deleted."))
         return redirect("crisis:subscribers", slug)
     form = EnrolForm(request.POST if action == "enrol" else None, territory=territory)
-    if form_actions.run_form_action(form, lambda: _enrol(request, form, user)):
+    if form_pages.run_form_action(form, lambda: _enrol(request, form, user)):
         return redirect("crisis:subscribers", slug)
     if action != "import" and "undo" not in request.POST:
         return _render_list(request, territory, form, ImportForm())
@@ -79,7 +75,7 @@ def _render_list(request: HttpRequest, territory: Territory, form: EnrolForm, im
         .select_related("territory")
         .order_by("-pk")[:PAGE_SIZE],
     }
-    status = form_actions.STATUS_INVALID if form.errors or import_form.errors else 200
+    status = form_pages.STATUS_INVALID if form.errors or import_form.errors else 200
     return render(request, "crisis/subscribers/list.html", context, status=status)
 
 

@@ -13,8 +13,7 @@ from boucle.during.crisis.models import Room, Team, TeamMember
 from boucle.during.crisis.team import queries
 from boucle.during.crisis.team.actions import members
 from boucle.during.crisis.team.forms import JoinForm, MemberForm
-from boucle.foundation.core import page_cache, tokens
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages, page_cache, tokens
 from boucle.foundation.situations.views import layout
 from boucle.foundation.tasks import queries as tasks_queries
 
@@ -62,7 +61,7 @@ def _join(request: HttpRequest, room: Room, team: Team | None) -> HttpResponseBa
     if known is not None and room.situation.teams.filter(members__contact=known).exists():
         return redirect(tasks_queries.build_contact_path(known))
     chosen: dict[str, Any] = {"role": team.name} if team else {}
-    response = form_actions.form_page(
+    response = form_pages.form_page(
         request,
         MemberForm if team else JoinForm,
         form_options={"country": room.situation.territory.country},

@@ -4,13 +4,13 @@ from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.foundation.core import downloads
+from boucle.foundation.core import downloads, form_pages
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.ballots import forms, queries, validators
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.ballots.views import base, receipts
@@ -38,21 +38,25 @@ def answer_item(request: HttpRequest, participant: Participant, code: str, numbe
     line = progress.find_line(number)
     if line is None:
         return base.render_unknown_question(request, participant, code, number)
-    form = forms.build_answer_form(line.item, form_actions.get_post_data(request), line.answer)
-    if form.is_valid():
-        fields = {name: value for name, value in form.cleaned_data.items() if name in ("value", "reason", "may_quote")}
-        try:
-            answers.save_answer(participant=participant, item=line.item, round=round_, **fields)
-            if progress.has_single_question:
-                answers.submit_ballot(participant=participant, code=code)
-        except NotAllowedError as error:
-            form.add_error(form.error_field, str(error))
-        else:
-            next_line = progress.next_unanswered(line.place)
-            if next_line is None or progress.is_sent:
-                return redirect("consultations:take_part", code)
-            return redirect("consultations:answer", code, next_line.item.number)
-    return _render_question(request, participant, code, progress, line, form)
+    form = forms.build_answer_form(line.item, form_pages.get_post_data(request), line.answer)
+    next_url = reverse("consultations:take_part", args=[code])
+    if not progress.is_sent and (next_line := progress.next_unanswered(line.place)):
+        next_url = reverse("consultations:answer", args=[code, next_line.item.number])
+
+    def save(data: dict[str, Any]) -> None:
+        fields = {name: value for name, value in data.items() if name in ("value", "reason", "may_quote")}
+        answers.save_answer(participant=participant, item=line.item, round=round_, **fields)
+        if progress.has_single_question:
+            answers.submit_ballot(participant=participant, code=code)
+
+    return form_pages.form_page(
+        request,
+        form,
+        save=save,
+        next_url=next_url,
+        error_field=form.error_field,
+        render_form=lambda: _render_question(request, participant, code, progress, line, form),
+    )
 
 
 def _render_question(
@@ -83,7 +87,7 @@ def _render_question(
         "is_statement": line.item.type in STATEMENT_TYPES,
         "has_single_question": progress.has_single_question,
     }
-    return render(request, "consultations/participate/item.html", context, status=form_actions.get_form_status(form))
+    return render(request, "consultations/participate/item.html", context, status=form_pages.get_form_status(form))
 
 
 @never_cache

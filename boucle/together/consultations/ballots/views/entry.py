@@ -12,10 +12,10 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.foundation.core import page_cache, tokens
+from boucle.foundation.core import form_pages, page_cache, tokens
+from boucle.foundation.core.errors import ThrottledError
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.actions import rate_limits
 from boucle.together.consultations.ballots import codes, cookies, queries
 from boucle.together.consultations.ballots.actions import answers, participants
@@ -177,19 +177,22 @@ def _render_join_form(
 @require_http_methods(["GET", "HEAD", "POST"])
 def request_new_link(request: HttpRequest) -> HttpResponseBase:
     """Email a new private link to an invited address. The response is the same whether it is known or not."""
-    form = LostLinkForm(form_actions.get_post_data(request))
-    status = 200
-    if form.is_valid():
-        if rate_limits.consume_join_quota(request):
-            emails.resend_links(email=form.cleaned_data["email"])
-            return page_cache.mark_private(render(request, "consultations/participate/email_sent.html", {"row": None}))
-        form.add_error(None, _("Too many links have been requested from your network this hour. Try again in an hour."))
-        status = 429
-    elif form.is_bound:
-        status = 422
-    return page_cache.mark_private(
-        render(request, "consultations/participate/lost_link.html", {"form": form}, status=status)
+
+    def resend(data: dict[str, Any]) -> None:
+        if not rate_limits.consume_join_quota(request):
+            raise ThrottledError(
+                _("Too many links have been requested from your network this hour. Try again in an hour.")
+            )
+        emails.resend_links(email=data["email"])
+
+    response = form_pages.form_page(
+        request,
+        LostLinkForm,
+        save=resend,
+        next_url=lambda _none: render(request, "consultations/participate/email_sent.html", {"row": None}),
+        template="consultations/participate/lost_link.html",
     )
+    return page_cache.mark_private(response)
 
 
 @never_cache

@@ -10,8 +10,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.ballots.actions import paper
 from boucle.together.consultations.enums import AGREE, DISAGREE, PASS, Access, ItemType
@@ -145,7 +145,7 @@ def enter_paper_ballot(request: MemberRequest, reference: str) -> HttpResponseBa
             request, consultation, "facilitate/paper", {"form": None}, status=409 if request.method == "POST" else 200
         )
     items = lookups.list_round_items(round_)
-    form = PaperBallotForm(form_actions.get_post_data(request), consultation=consultation, items=items)
+    form = PaperBallotForm(form_pages.get_post_data(request), consultation=consultation, items=items)
 
     def save(data: dict[str, Any]) -> str:
         _record_from_form(round_, user, form)

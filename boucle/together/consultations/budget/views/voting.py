@@ -11,9 +11,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.foundation.core import formatting
+from boucle.foundation.core import form_pages, formatting
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.ballots import queries as ballots_queries
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.ballots.actions import answers
@@ -163,7 +162,7 @@ def fill_ballot(request: HttpRequest, participant: Participant, code: str) -> Ht
     progress = ballots_queries.load_progress(participant, round_)
     if not progress.options:
         return base.render_overview(request, participant, code, message=str(base.NOT_ASKED_ERROR), status=404)
-    form = BallotForm(form_actions.get_post_data(request), progress=progress, consultation=participant.consultation)
+    form = BallotForm(form_pages.get_post_data(request), progress=progress, consultation=participant.consultation)
 
     def save(_data: dict[str, Any]) -> None:
         answers.save_option_answers(participant=participant, values=form.get_values())
@@ -179,7 +178,7 @@ def fill_ballot(request: HttpRequest, participant: Participant, code: str) -> Ht
             context["has_places"] = any("point" in line.item.settings for line in progress.options)
         return context
 
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=save,

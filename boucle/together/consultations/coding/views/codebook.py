@@ -13,11 +13,11 @@ from django.utils.translation import gettext_lazy
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import IdField, LineField, textarea
 from boucle.foundation.core.forms import CommandForm, ModelForm
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations import rules
 from boucle.together.consultations.coding import queries
 from boucle.together.consultations.coding.actions import codebook as codebook_actions
@@ -122,7 +122,7 @@ def codebook(request: MemberRequest, reference: str) -> HttpResponseBase:
         return layout.render_page(request, consultation, "coding/coding", context)
 
     if item_form.is_bound:
-        return form_actions.form_page(
+        return form_pages.form_page(
             request,
             item_form,
             save=lambda _data: _save_new_item(consultation, user, item_form),
@@ -130,7 +130,7 @@ def codebook(request: MemberRequest, reference: str) -> HttpResponseBase:
             next_url=lambda item: redirect("consultations:quotes", consultation.contribution.reference, item.number),
             render_form=render_form,
         )
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda data: codebook_actions.add_code(consultation=consultation, user=user, **data),
@@ -163,14 +163,14 @@ def _add_or_remove_coder(request: HttpRequest, consultation: Consultation, user:
     if command["do"] == "coder":
         email = command["email"]
         message = _("%(email)s may read the answers: an email says how.") % {"email": email}
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, message, lambda: team.add_coder(consultation=consultation, user=user, email=email)
         )
         return
     coder = consultation.coders.filter(pk=command["key"]).first()
     if coder is not None:
         message = _("This person can no longer read answers. Their coding is kept.")
-        form_actions.run_with_message(request, message, lambda: team.remove_coder(coder=coder, user=user))
+        form_pages.run_with_message(request, message, lambda: team.remove_coder(coder=coder, user=user))
 
 
 def _build_agreement_rows(agreement: Any, user: User) -> list[CoderAgreement]:
@@ -200,11 +200,11 @@ def edit_code(request: MemberRequest, reference: str, number: int) -> HttpRespon
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
     code = get_object_or_404(queries.list_codes(consultation), pk=number)
     if CommandForm.parse(request)["do"] == "remove":
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request, _("The code is removed."), lambda: codebook_actions.remove_code(code=code, user=user)
         )
         return layout.redirect_to_route("coding", consultation)
-    form = CodeForm(form_actions.get_post_data(request), instance=code)
+    form = CodeForm(form_pages.get_post_data(request), instance=code)
     return layout.form_page(
         request,
         consultation,

@@ -10,9 +10,8 @@ from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import csv_writer, downloads
+from boucle.foundation.core import csv_writer, downloads, form_pages
 from boucle.foundation.core.fields import TextField, textarea
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations import rules
 from boucle.together.consultations.coding import exports, themes
 from boucle.together.consultations.coding.actions import synthesis as synthesis_actions
@@ -39,10 +38,10 @@ def edit_synthesis(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Compare the themes by group, choose their quotes, write the synthesis and email it to the panel."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI)
     if "send" in request.POST:
-        form_actions.run_with_message(request, "", lambda: _send_and_report(request, consultation, user))
+        form_pages.run_with_message(request, "", lambda: _send_and_report(request, consultation, user))
         return layout.redirect_to_route("synthesis", consultation)
     rows = _list_quote_rows(consultation, request.POST)
-    form = SynthesisForm(form_actions.get_post_data(request), initial={"text": themes.get_synthesis(consultation)})
+    form = SynthesisForm(form_pages.get_post_data(request), initial={"text": themes.get_synthesis(consultation)})
 
     def save(data: dict[str, Any]) -> None:
         quotes = {row["id"]: row["text"] if row["is_shown"] else "" for row in rows}

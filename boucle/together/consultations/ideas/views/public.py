@@ -11,12 +11,12 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from boucle.foundation.core import form_pages
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.rules import Principal
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
 from boucle.together.consultations.ideas import actions, forms, queries
 from boucle.together.consultations.models import Idea
@@ -47,7 +47,7 @@ class IdeaPages(ContributionPages):
     def build_form(self, request: HttpRequest, own: Idea) -> forms.ReviseIdeaForm:
         content = lifecycle_queries.get_latest_content(own.contribution)
         initial = {**content, "seen": lifecycle_queries.get_version(own.contribution)}
-        return forms.ReviseIdeaForm(form_actions.get_post_data(request), initial=initial)
+        return forms.ReviseIdeaForm(form_pages.get_post_data(request), initial=initial)
 
     def save_form(self, own: Idea, form: forms.ReviseIdeaForm, by: Principal) -> None:
         data = form.cleaned_data
@@ -98,7 +98,7 @@ def submit_idea(request: HttpRequest, reference: str) -> HttpResponseBase:
     if request.method != "POST" and not budget.accepts_ideas:
         return redirect(back)
     layout.set_page_context(request, budget)
-    form = forms.SubmitIdeaForm(form_actions.get_post_data(request), visitor=guard_rules.get_visitor(request))
+    form = forms.SubmitIdeaForm(form_pages.get_post_data(request), visitor=guard_rules.get_visitor(request))
     return PAGES.handle_proposal(
         request,
         form,

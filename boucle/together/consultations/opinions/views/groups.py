@@ -8,8 +8,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import formatting
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages, formatting
 from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation, GroupName
 from boucle.together.consultations.opinions import actions, charts, forms, group_names, labels, maps
@@ -33,7 +32,7 @@ def group_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     if request.method != "POST":
         return _render_groups(request, consultation, None)
     bound_form = forms.GroupNameForm(request.POST, consultation=consultation)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         bound_form,
         save=lambda _data: _name_group_from_form(consultation, user, bound_form),
@@ -119,7 +118,7 @@ def delete_group_name(request: MemberRequest, reference: str, number: int) -> Ht
     """Delete a group's name, so that only its letter identifies it."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.OPINIONS)
     message = _("The name is removed.")
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request,
         message,
         lambda: actions.delete_group_name(consultation=consultation, user=user, number=number),

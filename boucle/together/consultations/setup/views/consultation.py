@@ -12,8 +12,8 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle import queries as lifecycle_queries
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access, Method
@@ -198,7 +198,7 @@ MAX_REFERENCE_LENGTH = 20
 def create_consultation(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a consultation. Its method, access and anonymity can never change."""
     territory, user = layout.get_coordinated_territory(request, slug)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         CreateConsultationForm,
         form_options={"territory": territory, "initial": _get_initial_from_query(request)},
@@ -231,7 +231,7 @@ def edit_settings(request: MemberRequest, reference: str) -> HttpResponseBase:
     consultation, user = layout.get_facilitated_or_404(request, reference)
     settings = forms.model_to_dict(consultation, setup_consultation.EDITABLE_SETTINGS)
     initial = {"title": consultation.contribution.title, "text": consultation.contribution.text, **settings}
-    form = SettingsForm(form_actions.get_post_data(request), initial=initial)
+    form = SettingsForm(form_pages.get_post_data(request), initial=initial)
     return layout.form_page(
         request,
         consultation,

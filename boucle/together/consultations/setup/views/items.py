@@ -14,10 +14,9 @@ from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import text
+from boucle.foundation.core import form_pages, text
 from boucle.foundation.core.fields import ImageField, LineField
 from boucle.foundation.core.forms import ButtonForm
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.budget import actions as budget_actions
 from boucle.together.consultations.budget import queries as budget_queries
 from boucle.together.consultations.enums import ItemType, Method
@@ -231,8 +230,8 @@ def item_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List a consultation's items and add one. `?type=scale` selects the form."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     type_ = _parse_item_type(consultation, ItemCommandForm.parse(request)["type"] or request.GET.get("type", ""))
-    form = _build_item_form(consultation, type_, form_actions.get_post_data(request), request.FILES or None)
-    return form_actions.form_page(
+    form = _build_item_form(consultation, type_, form_pages.get_post_data(request), request.FILES or None)
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: _save_item(consultation, user, form),
@@ -261,7 +260,7 @@ def import_items(request: MemberRequest, reference: str) -> HttpResponseBase:
     consultation, user = layout.get_facilitated_or_404(request, reference)
     type_ = _parse_item_type(consultation, ItemCommandForm.parse(request)["type"])
     form = ImportItemsForm(request.POST)
-    return form_actions.form_page(
+    return form_pages.form_page(
         request,
         form,
         save=lambda _data: _import_from_form(consultation, user, type_, form),
@@ -295,7 +294,7 @@ def edit_item(request: MemberRequest, reference: str, number: int) -> HttpRespon
     consultation, user = layout.get_facilitated_or_404(request, reference)
     item = get_object_or_404(_list_items(consultation), number=number)
     form = ItemForm(
-        form_actions.get_post_data(request),
+        form_pages.get_post_data(request),
         request.FILES or None,
         type=ItemType(item.type),
         needs_cost=budget_queries.needs_cost(consultation),
@@ -317,7 +316,7 @@ def delete_item(request: MemberRequest, reference: str, number: int) -> HttpResp
     """Delete an item that has not been asked yet."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     item = get_object_or_404(_list_items(consultation), number=number)
-    form_actions.run_with_message(request, _("Removed."), lambda: setup_consultation.delete_item(item=item, user=user))
+    form_pages.run_with_message(request, _("Removed."), lambda: setup_consultation.delete_item(item=item, user=user))
     return layout.redirect_to_route("items", consultation)
 
 
@@ -327,7 +326,7 @@ def move_item(request: MemberRequest, reference: str, number: int) -> HttpRespon
     consultation, user = layout.get_facilitated_or_404(request, reference)
     item = get_object_or_404(_list_items(consultation), number=number)
     is_up = ItemCommandForm.parse(request)["way"] == "up"
-    form_actions.run_with_message(
+    form_pages.run_with_message(
         request, _("The order has changed."), lambda: items.move_item(item=item, user=user, is_up=is_up)
     )
     return layout.redirect_to_route("items", consultation)

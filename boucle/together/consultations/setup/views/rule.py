@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.core import form_pages
 from boucle.together.consultations.enums import BallotType, Method
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.setup import rule_text
@@ -258,7 +258,7 @@ def edit_rule(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show and edit the decision rule."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     is_json = "letter" in request.POST
-    data = form_actions.get_post_data(request)
+    data = form_pages.get_post_data(request)
     form = FORMS_BY_METHOD[Method(consultation.method)](None if is_json else data, rule=consultation.rule)
     json_form = RuleJSONForm(data if is_json else None, initial={"letter": consultation.rule})
     return layout.form_page(

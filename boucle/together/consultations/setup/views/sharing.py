@@ -7,9 +7,9 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import IdField, LineField
 from boucle.foundation.core.forms import ButtonForm
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations import rules
 from boucle.together.consultations.setup.actions import duplicate, team
 from boucle.together.consultations.views.facilitate import layout
@@ -43,10 +43,10 @@ def edit_team(request: MemberRequest, reference: str) -> HttpResponseBase:
     if data["remove"] is not None:
         coder = get_object_or_404(consultation.coders, pk=data["remove"])
         message = _("This person is no longer a co-facilitator.")
-        form_actions.run_with_message(request, message, lambda: team.remove_coder(coder=coder, user=user))
+        form_pages.run_with_message(request, message, lambda: team.remove_coder(coder=coder, user=user))
     else:
         email = data["email"]
-        form_actions.run_with_message(
+        form_pages.run_with_message(
             request,
             _("%(email)s is a co-facilitator. An email with the link to this page is queued.") % {"email": email},
             lambda: team.add_coder(consultation=consultation, user=user, email=email, is_facilitator=True),
