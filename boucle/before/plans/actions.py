@@ -14,7 +14,7 @@ from boucle.before.plans.models import Leaflet, Milestone, Plan, Regime
 from boucle.commons.search.indexing.actions import update
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, form_keys, text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.slugs import build_unique_slug
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -40,9 +40,8 @@ def create_plan(
     Raises PermissionDenied for non-coordinators, NotAllowedError without a name.
     """
     accounts_rules.check_coordinate(user, territory.pk)
-    row = Plan.objects.filter(form_key=form_key).first() if form_key else None
-    if row is not None:
-        return row
+    if replay := form_keys.find_replay(Plan, form_key):
+        return replay
     name = fit(Plan, "name", text.clean_line(name))
     if not name:
         raise NotAllowedError(_("Enter the plan name."))

@@ -2,7 +2,6 @@
 
 import re
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.core.exceptions import ValidationError
@@ -13,6 +12,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
@@ -80,4 +80,4 @@ class PlanForm(forms.Form):
         ),
         required=False,
     )
-    form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
+    form_key = FormKeyField()

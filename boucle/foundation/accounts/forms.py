@@ -211,7 +211,3 @@ class DeleteAccountForm(forms.Form):
         label=_("Yes, delete my account"),
         error_messages={"required": _("Tick this box to confirm.")},
     )
-
-
-def list_error_messages(error: PermissionDenied | ValidationError) -> list[str]:
-    return error.messages if isinstance(error, ValidationError) else [str(error)]

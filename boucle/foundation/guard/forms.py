@@ -1,6 +1,5 @@
 """Base forms for anonymous submissions: idempotency key, signed timestamp, honeypot and proof of work."""
 
-import uuid
 from collections.abc import Mapping
 from typing import Any
 
@@ -10,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core import clock, tokens
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.guard import actions, rules
 
 MIN_FORM_AGE_SECONDS = 3  # nobody reads a form faster
@@ -30,7 +30,7 @@ def _get_form_age(signed: str) -> int | None:
 
 
 class GuardedForm(forms.Form):
-    key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4, required=False)
+    key = FormKeyField()
     stamp = forms.CharField(widget=forms.HiddenInput, initial=sign_timestamp, required=False)
     proof = forms.CharField(widget=forms.HiddenInput, required=False, max_length=2000)
     website = forms.CharField(
@@ -49,7 +49,6 @@ class GuardedForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
-        data["key"] = data.get("key") or uuid.uuid4()
         if self.is_help_request():
             self._check_help_request(data)
         else:

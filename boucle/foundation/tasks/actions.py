@@ -13,7 +13,7 @@ from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, form_keys, text
 from boucle.foundation.core.attachments import Attachment
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.models import Contact, Contribution
@@ -50,21 +50,17 @@ def create_task(*, territory: Territory, draft: TaskDraft, by: User | None, situ
 
     `by` must coordinate the territory, or operate in it for a situation's task. None is the system.
     """
-    created = _find_by_form_key(draft.form_key)
+    created = form_keys.find_replay(Task, draft.form_key)
     if created is not None:
         return created
     try:
         return create_tasks(territory=territory, drafts=[draft], by=by, situation=situation)[0]
     except IntegrityError:
         # A concurrent submission of the same form created the row.
-        created = _find_by_form_key(draft.form_key)
+        created = form_keys.find_replay(Task, draft.form_key)
         if created is None:
             raise
         return created
-
-
-def _find_by_form_key(form_key: UUID | None) -> Task | None:
-    return Task.objects.filter(form_key=form_key).first() if form_key else None
 
 
 @transaction.atomic

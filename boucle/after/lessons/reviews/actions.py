@@ -12,7 +12,7 @@ from boucle.after.lessons.catalogue import validity
 from boucle.after.lessons.enums import ReviewFormat
 from boucle.after.lessons.models import Review
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, form_keys, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
@@ -41,9 +41,8 @@ def create_review(
     NotAllowedError if `changed` is empty, the date is in the future, or an in-crisis review is about a closed event.
     """
     rules.check_manage(territory.pk, user)
-    existing = Review.objects.filter(form_key=form_key).first() if form_key else None
-    if existing is not None:
-        return existing
+    if replay := form_keys.find_replay(Review, form_key):
+        return replay
     cleaned = text.clean(changed)[:MAX_TEXT_LENGTH]
     is_late = review_format == ReviewFormat.INTRA and event is not None and event.is_closed
     _validate_review(cleaned, held_on, is_late=is_late)

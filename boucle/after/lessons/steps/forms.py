@@ -12,6 +12,7 @@ from boucle.after.lessons.forms.fields import EventChoiceForm, build_event_field
 from boucle.after.lessons.models import Decision, Review
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import DateField, LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.situations.models import Theme
 
@@ -32,7 +33,7 @@ class NewLessonForm(EventChoiceForm):
     )
     event = build_event_field(gettext_lazy("Related event"))
     is_positive = forms.BooleanField(label=gettext_lazy("Good practice to keep"), required=False)
-    key = forms.UUIDField(widget=forms.HiddenInput, required=False)
+    key = FormKeyField()
 
 
 class AnalyseForm(forms.Form):
@@ -211,7 +212,7 @@ class TaskForm(forms.Form):
         max_length=300,
         required=False,
     )
-    key = forms.UUIDField(widget=forms.HiddenInput, required=False)
+    key = FormKeyField()
 
     def __init__(self, *args: Any, people: Any, **options: Any) -> None:
         super().__init__(*args, **options)

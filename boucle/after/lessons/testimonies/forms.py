@@ -11,6 +11,7 @@ from boucle.after.lessons.enums import Channel, Speaker
 from boucle.after.lessons.forms.fields import EventChoiceForm, build_event_field, validate_not_future
 from boucle.after.lessons.models import Testimony
 from boucle.foundation.core.fields import DateField, EmailField, LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries
@@ -134,7 +135,7 @@ class StaffTestimonyForm(TestimonyForm):
         initial=Channel.PHONE,
         widget=forms.RadioSelect,
     )
-    key = forms.UUIDField(widget=forms.HiddenInput, required=False)
+    key = FormKeyField()
 
 
 class EmbargoForm(forms.Form):

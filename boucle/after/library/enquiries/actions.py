@@ -12,7 +12,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.accounts.rules import check_coordinate
 from boucle.foundation.actors.queries.requests import build_agreement_path
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_keys
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.enums import Purpose
@@ -25,7 +25,7 @@ RETENTION = timedelta(days=365)
 @transaction.atomic
 def submit_enquiry(*, article: Article, key: UUID, name: str, email: str, message: str) -> None:
     list(Article.objects.select_for_update().filter(pk=article.pk).values("pk"))  # a double click counts once
-    if Enquiry.objects.filter(form_key=key).exists():
+    if form_keys.find_replay(Enquiry, key):
         return
     enquiry = Enquiry.objects.create(
         article=article,

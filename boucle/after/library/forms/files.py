@@ -1,12 +1,12 @@
 """Base form for text that is uploaded (plain, docx, odt) or pasted."""
 
-import uuid
 from typing import Any, ClassVar
 
 from django import forms
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import errors
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.files.engine.documents import plain_text
 
 
@@ -17,12 +17,11 @@ class TextFileForm(forms.Form):
     too_large_message: ClassVar[Any]  # lazy translation
     empty_message: ClassVar[Any]  # lazy translation
 
-    key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4, required=False)
+    key = FormKeyField()
 
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         file = data.get("file")
-        data["key"] = data.get("key") or uuid.uuid4()
         if file and file.size > self.max_bytes:
             self.add_error("file", self.too_large_message)
         elif file:

@@ -1,6 +1,5 @@
 """Forms of a live session, and of a published session's profiles."""
 
-import uuid
 from datetime import date, timedelta
 from typing import Any
 
@@ -13,6 +12,7 @@ from boucle.after.library.models import Article
 from boucle.after.library.queries import speakers
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateField, LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.together.directory.forms.fields import ProfileField
 
 MAX_NOTICE = timedelta(days=2 * 365)
@@ -21,19 +21,6 @@ NOTE_TYPES = (
     ("fieldwork", pgettext_lazy("note", "Fieldwork")),
     ("reference", pgettext_lazy("note", "Resource")),
 )
-
-
-class KeyedForm(forms.Form):
-    key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4)
-
-    def clean(self) -> dict[str, Any]:
-        """Mix the input into the key: a double click adds one row, and a form reused with Back overwrites none."""
-        data = self.cleaned_data
-        if "key" in self.initial:
-            data["key"] = uuid.UUID(self.initial["key"])
-        elif "key" in data:
-            data["key"] = uuid.uuid5(data["key"], repr(data))
-        return data
 
 
 class SessionForm(forms.Form):
@@ -52,11 +39,12 @@ class SessionForm(forms.Form):
         return day
 
 
-class NewSessionForm(KeyedForm, SessionForm):
-    pass
+class NewSessionForm(SessionForm):
+    key = FormKeyField()
 
 
-class SpeakerForm(KeyedForm):
+class SpeakerForm(forms.Form):
+    key = FormKeyField(edits=True)
     name = LineField(label=_("First name and surname"), min_length=2, max_length=120)
     role = LineField(
         label=_("Position and organisation"),
@@ -68,7 +56,8 @@ class SpeakerForm(KeyedForm):
     profile = ProfileField()
 
 
-class NoteForm(KeyedForm):
+class NoteForm(forms.Form):
+    key = FormKeyField(edits=True)
     note = TextField(label=pgettext_lazy("note", "Note"), max_length=4000, widget=textarea(3))
     variety = forms.ChoiceField(label=_("Type"), choices=NOTE_TYPES)
     part = LineField(label=_("Sub-theme"), required=False, max_length=160)

@@ -15,7 +15,7 @@ from boucle.after.recovery.models import File, Recovery
 from boucle.after.recovery.queries import files as queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_keys
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.danger import detector
 from boucle.foundation.messages.actions.notifier import Email, notify
@@ -31,8 +31,7 @@ def declare(
     is_suspect: bool = False,
 ) -> File:
     """Open a file. `user` is the member at the desk. A form that looks like spam is kept, but writes to nobody."""
-    # A page saved on a phone keeps its key, and may serve two households.
-    key = files.derive_key(recovery.pk, form_key, sorted(values.items()))
+    key = form_keys.derive(form_key, recovery.pk)
     if user:
         rules.check_operate(recovery, user)
         values = {**values, "owner": user, "is_checked": True}

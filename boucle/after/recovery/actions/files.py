@@ -18,7 +18,7 @@ from boucle.during.cases.models import Case
 from boucle.during.cases.queries import IS_NAMED
 from boucle.during.crisis.people.actions import new_cases, stays
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, formatting, person_names
+from boucle.foundation.core import clock, form_keys, formatting, person_names
 from boucle.foundation.core.attachments import Attachment
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.languages import site_language
@@ -36,7 +36,7 @@ VERDICTS = ("is_checked", "has_news", "closed_at")
 def open_file(*, recovery: Recovery, form_key: UUID, values: Mapping[str, Any]) -> tuple[File, bool]:
     """Return the file, and whether it is new. One that resembles another is saved, with a question for staff."""
     lock(recovery)
-    if known := recovery.files.filter(form_key=form_key).first():
+    if known := form_keys.find_replay(File, form_key, recovery=recovery):
         return known, False
     file = File(recovery=recovery, form_key=form_key, opened_at=clock.acted_at())
     file.contact = Contact(purpose=Purpose.SUBSCRIBER, consent_at=clock.now(), keep_until=RETAIN_INDEFINITELY)

@@ -1,7 +1,6 @@
 """The forms of a victim's file: the household's own, and those of staff."""
 
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
@@ -11,6 +10,7 @@ from boucle.after.recovery.models import Recovery
 from boucle.after.recovery.queries import files, recoveries
 from boucle.foundation.core import clock, phones
 from boucle.foundation.core.fields import DateField, EmailField, IdField, LineField, PhoneField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.danger import detector
 from boucle.foundation.guard.forms import GuardedForm, HelpRequestForm
 from boucle.foundation.territories.addresses.fields import AddressField, AddressMixin
@@ -101,7 +101,7 @@ class DeclarationForm(NewFileForm, HelpRequestForm):
 class DeskForm(NewFileForm):
     asks_address = True
 
-    key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid4)
+    key = FormKeyField()
     case: forms.Field = forms.ModelChoiceField(None, widget=forms.HiddenInput, required=False)
 
     def __init__(self, *args: Any, **options: Any) -> None:

@@ -4,7 +4,6 @@ import re
 from datetime import date, datetime
 from decimal import Decimal
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.db.models import QuerySet
@@ -14,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.after.recovery.enums import CostKind, Damage, Decision, Phenomenon
 from boucle.foundation.core import attachments, clock
 from boucle.foundation.core.fields import DateField, DateTimeField, LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.territories.models import Territory
 
@@ -173,7 +173,7 @@ class HoursField(MoneyField):
 
 
 class CostForm(forms.Form):
-    key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid4)
+    key = FormKeyField(edits=True)
     kind = forms.ChoiceField(label=_("Type"), choices=CostKind.choices, widget=forms.RadioSelect)
     title = LineField(label=_("What it is for"), max_length=500)
     supplier = LineField(label=_("Supplier or association"), max_length=120, required=False)

@@ -20,7 +20,7 @@ from boucle.before.dominos.queries.figures import FigureSource
 from boucle.commons.search.indexing.actions import update
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text, tiles
+from boucle.foundation.core import clock, form_keys, text, tiles
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.slugs import build_unique_slug
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -43,9 +43,8 @@ def create_inventory(
     Raises PermissionDenied for non-coordinators, NotAllowedError without a name.
     """
     accounts_rules.check_coordinate(user, territory.pk)
-    result = Inventory.objects.filter(form_key=form_key).first() if form_key else None
-    if result is not None:
-        return result
+    if replay := form_keys.find_replay(Inventory, form_key):
+        return replay
     return Inventory.objects.create(
         territory=territory,
         slug=build_unique_slug(_clean_name(name), Inventory.objects.values_list("slug", flat=True), default="dominos"),

@@ -1,6 +1,5 @@
 """Inventory, service and dependency forms."""
 
-import uuid
 from typing import Any
 
 from django import forms
@@ -16,6 +15,7 @@ from boucle.before.dominos.models import Dependency, Inventory, Service
 from boucle.before.dominos.queries.figures import FigureSource
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import DateField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses.fields import AddressMixin
@@ -62,7 +62,7 @@ class InventoryForm(forms.Form):
     introduction = forms.CharField(
         label=gettext_lazy("Introduction"), required=False, max_length=4000, widget=textarea(5)
     )
-    form_key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4, required=False)
+    form_key = FormKeyField()
 
 
 class SourcedForm(forms.Form):

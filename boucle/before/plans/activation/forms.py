@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 from typing import Any
-from uuid import UUID, uuid4
 
 from django import forms
 from django.utils.translation import gettext as _
@@ -15,6 +14,7 @@ from boucle.before.plans.enums import DebriefFormat, Hazard
 from boucle.before.plans.models import Debrief, Inject, Measure, Plan, Scenario, Section
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateField, DateTimeField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
@@ -52,12 +52,12 @@ class ActivateForm(forms.Form):
         help_text=gettext_lazy("The day on which you decide whether it goes on. You will be reminded."),
     )
     plays_alone = forms.BooleanField(label=gettext_lazy("In an exercise, play injects automatically"), required=False)
-    form_key = forms.UUIDField(required=False, widget=forms.HiddenInput)
+    form_key = FormKeyField()
 
     def __init__(self, *args: Any, scenario: Scenario, **options: Any) -> None:
         end = clock.today() + timedelta(days=DEFAULT_REVIEW_DAYS)
         name = situations_queries.build_default_name(scenario.name, scenario.plan.territory)
-        initial = {"name": name, "end_review_on": end, "plays_alone": True, "form_key": uuid4()}
+        initial = {"name": name, "end_review_on": end, "plays_alone": True}
         options["initial"] = initial
         super().__init__(*args, **options)
         self.fields["nature"].error_messages["required"] = _(
@@ -69,9 +69,6 @@ class ActivateForm(forms.Form):
         if day < clock.today():
             raise forms.ValidationError(_("The end review is in the past: choose today or a later day."))
         return day
-
-    def clean_form_key(self) -> UUID:
-        return self.cleaned_data["form_key"] or uuid4()
 
 
 class TaskIdsField(forms.TypedMultipleChoiceField):
@@ -162,7 +159,7 @@ class ScenarioForm(forms.Form):
         widget=forms.CheckboxSelectMultiple,
     )
     seen = forms.IntegerField(required=False, widget=forms.HiddenInput)
-    form_key = forms.UUIDField(required=False, widget=forms.HiddenInput)
+    form_key = FormKeyField()
 
     def __init__(self, *args: Any, plan: Plan, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -184,7 +181,7 @@ class ScenarioForm(forms.Form):
 
 def get_scenario_initial(scenario: Scenario | None) -> dict[str, Any]:
     if scenario is None:
-        return {"form_key": uuid4()}
+        return {}
     names = ("name", "hazard", "introduction", "template")
     measure_ids = list(scenario.measures.values_list("pk", flat=True))
     return {name: getattr(scenario, name) for name in names} | {"measures": measure_ids, "seen": scenario.version}
@@ -197,7 +194,7 @@ class InjectForm(ModelForm):
         min_value=0,
         max_value=MAX_EXERCISE_MINUTES,
     )
-    form_key = forms.UUIDField(required=False, widget=forms.HiddenInput)
+    form_key = FormKeyField()
 
     class Meta(ModelForm.Meta):
         model = Inject

@@ -14,12 +14,13 @@ from boucle.before.plans.forms import PlanForm
 from boucle.before.plans.models import Plan
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import form_pages
+from boucle.foundation.core.form_keys import FormKeyField
 
 
 class CopyForm(forms.Form):
     source = forms.ChoiceField(label=gettext_lazy("Plan to copy"), widget=forms.RadioSelect)
     name = PlanForm.base_fields["name"]
-    form_key = PlanForm.base_fields["form_key"]
+    form_key = FormKeyField()
 
     def __init__(self, *args: Any, sources: list[Plan], **options: Any) -> None:
         super().__init__(*args, **options)

@@ -1,7 +1,6 @@
 """Forms to submit, revise and answer notes."""
 
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.utils.translation import gettext as _
@@ -10,6 +9,7 @@ from django.utils.translation import gettext_lazy
 from boucle.before.plans.enums import NoteResolution, NoteType, Speaker
 from boucle.before.plans.notes.engine import plain_text
 from boucle.foundation.core.fields import EmailField, LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.forms import VersionedForm
@@ -102,7 +102,7 @@ class ProposalForm(forms.Form):
     reason = TextField(label=gettext_lazy("Reason for the change"), max_length=2000, widget=textarea(2))
     accept = forms.BooleanField(required=False)
     revision = forms.IntegerField(widget=forms.HiddenInput, required=False)
-    form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
+    form_key = FormKeyField()
 
     def __init__(self, *args: Any, is_public: bool, **options: Any) -> None:
         super().__init__(*args, **options)

@@ -1,7 +1,6 @@
 """Forms for a section's content, position, staff text and measures."""
 
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.utils.translation import gettext as _
@@ -14,6 +13,7 @@ from boucle.before.plans.sections.actions import SECTION_FIELDS
 from boucle.before.plans.sections.tree import PlanTree
 from boucle.before.town.enums import Content, Discipline
 from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.models import Contribution
@@ -72,7 +72,7 @@ class SectionForm(VersionedForm):
         max_length=1000,
         required=False,
     )
-    form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
+    form_key = FormKeyField()
 
 
 def select_content(data: dict[str, Any]) -> dict[str, Any]:

@@ -1,6 +1,5 @@
 """Base form for all entry types: own fields, public flag, location and contact."""
 
-import uuid
 from collections.abc import Mapping
 from typing import Any, ClassVar
 
@@ -17,6 +16,7 @@ from boucle.before.town.records.succession import NameChangeMixin
 from boucle.foundation.core import text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import PhoneField
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.addresses.fields import AddressField, AddressMixin
@@ -40,7 +40,7 @@ class EntryForm(AddressMixin, NameChangeMixin, forms.ModelForm):  # type: ignore
     hides_optional = False
     is_typed = False  # False in an import, which cannot ask the user anything
 
-    form_key = forms.UUIDField(widget=forms.HiddenInput, required=False)
+    form_key = FormKeyField()
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
 
     def __init__(self, *args: Any, entry_set: EntrySet, **options: Any) -> None:
@@ -65,7 +65,7 @@ class EntryForm(AddressMixin, NameChangeMixin, forms.ModelForm):  # type: ignore
 
     def build_initial(self, entry: Entry | None) -> dict[str, Any]:
         if entry is None:
-            return {"form_key": uuid.uuid4(), "is_open": self.type.is_public_by_default}
+            return {"is_open": self.type.is_public_by_default}
         contact = getattr(entry, "contact", None)
         contact_initial = (
             {f"contact_{name}": getattr(contact, name) for name in ("name", "phone", "email")} if contact else {}

@@ -13,6 +13,7 @@ from boucle.before.town.records.actions import editing, successors
 from boucle.before.town.records.base_form import CONTACT_FIELDS, EntryForm, build_entry_form
 from boucle.before.town.records.sets import EntrySet
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import form_keys
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.actions import ContactDetails
 
@@ -76,7 +77,7 @@ class Row:
     def form_key(self) -> uuid.UUID:
         """The same for a form that is sent twice, but not if it was changed in between."""
         sent = [self.form[name].data for name in ("form_key", *self.shown)]
-        return uuid.uuid5(uuid.NAMESPACE_OID, repr([self.entry_set.town.pk, self.key, *sent]))
+        return form_keys.derive(uuid.NAMESPACE_OID, repr([self.entry_set.town.pk, self.key, *sent]))
 
     @property
     def fields(self) -> list[forms.BoundField]:

@@ -15,6 +15,7 @@ from django.db import transaction
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import form_keys
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations import queries
@@ -45,7 +46,7 @@ def activate(
     Raises PermissionDenied for non-coordinators, and ValidationError for invalid fields.
     """
     accounts_rules.check_coordinate(by, territory.pk)
-    is_replay = form_key is not None and Situation.objects.filter(form_key=form_key).exists()
+    is_replay = form_keys.find_replay(Situation, form_key) is not None
     situation = situations_actions.activate(territory=territory, by=by, template=template, form_key=form_key, **fields)
     if not is_replay:
         for invitee in guests:
@@ -63,7 +64,7 @@ def open_situation(
     **fields: Unpack[queries.SituationFields],
 ) -> Situation:
     """Activate a situation without a plan, and begin its log with the opening."""
-    is_replay = form_key is not None and Situation.objects.filter(form_key=form_key).exists()
+    is_replay = form_keys.find_replay(Situation, form_key) is not None
     situation = activate(territory=territory, by=by, guests=guests, form_key=form_key, **fields)
     if not is_replay:
         text = site_gettext("“%(name)s” is open.") % {"name": situation.name}

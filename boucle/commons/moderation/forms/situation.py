@@ -1,7 +1,6 @@
 """Forms to activate a situation, edit its texts, change its phase and postpone its end review."""
 
 from typing import Any, cast
-from uuid import UUID, uuid4
 
 from django import forms
 from django.core.exceptions import ValidationError
@@ -12,6 +11,7 @@ from django.utils.translation import gettext_lazy
 from boucle.commons.moderation.actions.situation import Invitee
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.fields import DateField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import INSTRUCTION_LANGUAGES, Nature, Phase
 from boucle.foundation.situations.models import Situation, Theme
@@ -176,11 +176,8 @@ class ActivateForm(TextsForm):
         required=False,
         widget=textarea(4),
     )
-    form_key = forms.UUIDField(widget=forms.HiddenInput, required=False)
+    form_key = FormKeyField()
     field_order = ("name", "nature", "banner", "introduction", "instructions", "common_searches", "themes")
-
-    def clean_form_key(self) -> UUID:
-        return self.cleaned_data["form_key"] or uuid4()
 
     def clean_guests(self) -> list[Invitee]:
         themes = [theme for branch in queries.get_theme_tree() for theme in branch.list_themes()]

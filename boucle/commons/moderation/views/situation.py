@@ -1,7 +1,6 @@
 """Coordinator views to list, activate and edit situations."""
 
 from typing import Any
-from uuid import uuid4
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
@@ -62,7 +61,7 @@ def create_situation(request: MemberRequest, slug: str) -> HttpResponse:
 
 
 def _build_initial(fields: Any) -> dict[str, Any]:
-    return {**fields, "themes": [theme.slug for theme in fields["themes"]], "form_key": uuid4()}
+    return {**fields, "themes": [theme.slug for theme in fields["themes"]]}
 
 
 @member_view("GET", "POST")

@@ -16,8 +16,9 @@ from boucle.during.crisis.alerts.evacuations import Exclusion
 from boucle.during.crisis.enums import CapCertainty, CapSeverity, CapUrgency
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.maps.fields import add_hazard_zone_field
-from boucle.foundation.core import clock, ids, text
+from boucle.foundation.core import clock, text
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import reader
@@ -52,7 +53,7 @@ class PresetStepsField(forms.MultipleChoiceField):
 
 
 class AlertForm(StreetsMixin, forms.Form):
-    uid = forms.UUIDField(widget=forms.HiddenInput, required=False)
+    uid = FormKeyField()
     seen = forms.CharField(widget=forms.HiddenInput, required=False, max_length=40)  # the draft's `written_at`
     event = forms.ChoiceField(label=gettext_lazy("Event"))
     headline = LineField(
@@ -355,7 +356,7 @@ class AlertForm(StreetsMixin, forms.Form):
     def build_draft(self) -> AlertDraft:
         data = self.cleaned_data
         return AlertDraft(
-            uid=data["uid"] or ids.uuid7(),
+            uid=data["uid"],
             texts=self.build_texts(),
             event=data["event"],
             steps=data["ready"],

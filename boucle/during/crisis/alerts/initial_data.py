@@ -18,7 +18,7 @@ from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import PublicAlert, Room, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import clock
 from boucle.foundation.core.page_cache import cache_control
 from boucle.foundation.core.text import fold, tokenize
 from boucle.foundation.territories.models import Territory
@@ -53,7 +53,6 @@ def find_hazard(room: Room) -> str:
 def build_blank_initial(room: Room) -> dict[str, Any]:
     country = room.situation.territory.country
     return {
-        "uid": ids.uuid7(),
         "event": find_hazard(room),
         "expires_at": compute_expiry(DEFAULT_HOURS),
         "communes": [commune.code for commune in room.situation.communes.all()],
@@ -235,7 +234,6 @@ def build_update_initial(alert: PublicAlert) -> dict[str, Any]:
     end = max(alert.expires_at, compute_expiry(DEFAULT_HOURS))
     return {
         **build_edit_initial(alert),
-        "uid": ids.uuid7(),
         "seen": "",
         "begins_at": None,
         "expires_at": end,
@@ -280,7 +278,6 @@ def build_cancel_initial(alert: PublicAlert) -> dict[str, Any]:
     for index, text in enumerate(build_all_clear_texts(alert)):
         fields[f"headline_{text['language']}" if index else "headline"] = text["headline"]
     return fields | {
-        "uid": ids.uuid7(),
         "seen": "",
         "ready": [get_end_step(queries.find_order(alert))],
         "urgency": CapUrgency.PAST,

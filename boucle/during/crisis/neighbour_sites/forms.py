@@ -7,7 +7,6 @@ from django.conf import settings
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.enums import RequestStepKind
-from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.models import NeighbourSite
 from boucle.during.crisis.models.neighbour_sites import REQUEST_TYPES
 from boucle.during.crisis.neighbour_sites import engine
@@ -15,6 +14,7 @@ from boucle.during.crisis.resources.forms import MAX_QUANTITY
 from boucle.foundation.core import http_client
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import IdField, LineField, PhoneField
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.forms import ButtonForm
 
 
@@ -42,7 +42,8 @@ class SiteForm(forms.Form):
         return url
 
 
-class RequestForm(KeyedForm):
+class RequestForm(forms.Form):
+    form_key = FormKeyField()
     quantity = forms.IntegerField(label=_("Units or people"), min_value=1, max_value=MAX_QUANTITY, initial=1)
     note = LineField(
         label=_("Where, when and for how long"),

@@ -1,7 +1,6 @@
 """The crisis form, as residents and as staff read it."""
 
 from typing import Any
-from uuid import UUID, uuid4, uuid5
 
 from django import forms
 from django.core.exceptions import NON_FIELD_ERRORS
@@ -26,6 +25,7 @@ from boucle.foundation.core.fields import (
     UncheckedPhoneField,
     textarea,
 )
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.danger import detector
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.models import Contact
@@ -37,7 +37,6 @@ from boucle.foundation.territories.models import Territory
 MAX_NOTE_LENGTH = 3000  # leaves room in a message for the answers that could not be read
 MAX_ADDRESS_LENGTH = 150  # leaves room for the commune
 MAX_QUOTED_LENGTH = 200
-NOT_ANSWERS = ("key", "stamp", "proof", "photo", "seen_at", "offered", "log", "lat", "lon")
 OWN, OTHER, FIELD = "own", "other", "field"
 NO_CALL_FOR_HELP = (What.UNHEARD, What.STAYING, What.SAFE)
 
@@ -121,7 +120,7 @@ class NewsForm(HelpPlaceForm, NeedDetailsForm):
         return not clock.backdated_to.get() and not detector.may_be_in_danger(self.cleaned_data.get("text", ""))
 
     def _check_errand(self) -> None:
-        self._drop_errors(only=("photo", "lat", "lon", "point", "key"))
+        self._drop_errors(only=("photo", "lat", "lon", "point"))
         data = self.cleaned_data
         if not (self.errors or any(map(data.get, ("phone", "email", "address", "case")))):
             self.add_error("phone", _("Enter a phone number or an email address so we can reply."))
@@ -156,7 +155,7 @@ class NewsForm(HelpPlaceForm, NeedDetailsForm):
         what = data["what"]
         counted = core_text.clean_line(self.data.get("size", ""))[:MAX_QUOTED_LENGTH] if data["size"] else ""
         return Answers(
-            key=self._build_key(),
+            key=data["key"],
             place=self.place,
             what=what,
             location=self.location,
@@ -172,16 +171,6 @@ class NewsForm(HelpPlaceForm, NeedDetailsForm):
             photo=data.get("photo"),
             errand=self._describe_errand() if what == What.NEED else {},
             status="" if data["is_news"] else data["status"],
-        )
-
-    def _build_key(self) -> UUID:
-        """Mix the answers in: a form that is filled in again, after the Back button, is not the same form twice."""
-        data = self.cleaned_data
-        key: UUID = data["key"] or uuid4()
-        if not (data["is_news"] or data["status"]):  # an earlier release may have saved it under this key
-            return key
-        return uuid5(
-            key, repr([(name, self[name].data or "") for name in sorted(self.fields) if name not in NOT_ANSWERS])
         )
 
     def _describe_errand(self) -> dict[str, Any]:
@@ -231,7 +220,7 @@ class ResidentForm(NewsForm, HelpRequestForm):
 class CallForm(NewsForm, PickForm):
     max_size = 9999
 
-    key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid4, required=False)
+    key = FormKeyField()
     caller = forms.ChoiceField(
         label=gettext_lazy("Who is calling?"),
         choices=[

@@ -15,12 +15,12 @@ from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.forms import AlertForm
 from boucle.during.crisis.alerts.proposals import RESPONSES
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.maps import areas as maps_areas
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.orders import destinations
 from boucle.during.crisis.shelters import queries as shelters_queries
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses.areas import Area
 from boucle.foundation.territories.addresses.values import Stretch
@@ -174,7 +174,8 @@ class OrderForm(AlertForm):
         return replace(super().build_draft(), proposal=proposal)
 
 
-class ReturnForm(KeyedForm):
+class ReturnForm(forms.Form):
+    form_key = FormKeyField()
     streets = forms.MultipleChoiceField(
         label=gettext_lazy("Streets for which the order ends"), widget=forms.CheckboxSelectMultiple
     )

@@ -11,12 +11,13 @@ from boucle.during.cases import engine
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.forms import KeyedForm, SeenField
+from boucle.during.crisis.forms import SeenField
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.people.display import DISPLACED, HABITABLE, OTHER_LABELS, UNANSWERED
 from boucle.during.mutual_aid.calls.views import CampaignForm
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import coverage
 from boucle.foundation.territories.addresses.fields import KEEP_AS_TYPED, AddressField, AddressForm, AddressMixin
@@ -140,7 +141,8 @@ class TeamForm(forms.Form):
         field.choices = [(each, each) for each in streets]
 
 
-class SplitForm(KeyedForm):
+class SplitForm(forms.Form):
+    form_key = FormKeyField()
     member = forms.TypedChoiceField(
         label=gettext_lazy("Who is no longer with the others?"),
         coerce=int,

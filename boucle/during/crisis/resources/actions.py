@@ -1,7 +1,7 @@
 """Add, commit and release resources."""
 
 from dataclasses import dataclass
-from uuid import UUID, uuid5
+from uuid import UUID
 
 from django.db import transaction
 from django.db.models import Prefetch
@@ -15,7 +15,7 @@ from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.resources import queries
 from boucle.during.crisis.resources.queries import Stock
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, form_keys, text
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.tasks.models import Task
@@ -34,8 +34,9 @@ class CommitmentDraft:
 def add_resource(*, room: Room, user: User, name: str, quantity: int | None, is_team: bool, form_key: UUID) -> None:
     """Add a resource that no plan lists."""
     rules.check_operate(room, user)
-    room, key = actions.lock_room(room), uuid5(form_key, f"{room.pk} {name} {quantity}")
-    if Resource.objects.filter(form_key=key).exists():
+    room = actions.lock_room(room)
+    key = form_keys.derive(form_key, room.pk)
+    if form_keys.find_replay(Resource, key):
         return
     same = next((each for each in queries.list_stocks(room) if text.fold(each.source.name) == text.fold(name)), None)
     if same is not None:
@@ -80,8 +81,8 @@ def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> l
     stock = _lock_stock(room, stock)
     assert stock.resource is not None
     fields = {"quantity": draft.quantity, "task": draft.task, "is_out_of_service": draft.is_out_of_service}
-    key = uuid5(draft.form_key, f"{stock.key} {draft.place} {fields}")
-    if Commitment.objects.filter(form_key=key).exists():
+    key = form_keys.derive(draft.form_key, stock.key)
+    if form_keys.find_replay(Commitment, key):
         return []
     if stock.available is not None and draft.quantity > stock.available:
         shortage = _("Requested: %(count)d. Available: %(left)d.") % {"count": draft.quantity, "left": stock.available}

@@ -5,15 +5,16 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.models import Room
 from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.tasks.models import Task
 
 MAX_QUANTITY = 1_000_000
 
 
-class ResourceForm(KeyedForm):
+class ResourceForm(forms.Form):
+    form_key = FormKeyField()
     name = LineField(label=_("Equipment or team"), max_length=160)
     quantity = forms.IntegerField(
         label=_("Units or people"), min_value=1, max_value=MAX_QUANTITY, required=False, initial=1
@@ -21,7 +22,8 @@ class ResourceForm(KeyedForm):
     is_team = forms.BooleanField(label=_("It is a team"), required=False)
 
 
-class CommitmentForm(KeyedForm):
+class CommitmentForm(forms.Form):
+    form_key = FormKeyField()
     quantity = forms.IntegerField(label=_("Units or people"), min_value=1, max_value=MAX_QUANTITY, initial=1)
     task = forms.ModelChoiceField(
         Task.objects.none(),

@@ -9,13 +9,14 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.crisis.forms import CountryPhoneForm, KeyedForm, PickForm
+from boucle.during.crisis.forms import CountryPhoneForm, PickForm
 from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.shelters import paper
 from boucle.during.crisis.shelters.actions.opening import ShelterDraft
 from boucle.during.crisis.shelters.actions.register import HouseholdDraft
 from boucle.foundation.core import phones
 from boucle.foundation.core.fields import LineField, PhoneField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.territories.addresses.fields import AddressField, AddressForm
 from boucle.foundation.territories.engine import points
 
@@ -26,7 +27,8 @@ MAX_NAME_WORDS = 4  # a longer name may be a sentence
 NO_AUTOCOMPLETE = {"autocomplete": "off"}  # staff's own phones must not store residents' details
 
 
-class ShelterForm(AddressForm, CountryPhoneForm, KeyedForm):
+class ShelterForm(AddressForm, CountryPhoneForm):
+    form_key = FormKeyField()
     name = LineField(label=gettext_lazy("Name of the place"), max_length=160)
     address = AddressField(label=gettext_lazy("Address"), max_length=200, required=False)
     capacity = forms.IntegerField(
@@ -67,7 +69,8 @@ class EditShelterForm(ShelterForm):
         return point
 
 
-class HouseholdForm(AddressForm, CountryPhoneForm, KeyedForm, PickForm):
+class HouseholdForm(AddressForm, CountryPhoneForm, PickForm):
+    form_key = FormKeyField(per_row=True)
     name = LineField(
         label=gettext_lazy("Surname and first name"),
         max_length=120,
@@ -115,7 +118,8 @@ class HouseholdForm(AddressForm, CountryPhoneForm, KeyedForm, PickForm):
         return HouseholdDraft(**{**data, "phone": display})
 
 
-class PaperForm(AddressForm, CountryPhoneForm, KeyedForm):
+class PaperForm(AddressForm, CountryPhoneForm):
+    form_key = FormKeyField(per_row=True)
     lines = forms.CharField(
         label=gettext_lazy("One household per line"),
         help_text=gettext_lazy("Name; number of people; phone; address; needs. “Martin Léa 3” is enough."),

@@ -5,16 +5,18 @@ from datetime import timedelta
 from django import forms
 from django.utils.translation import gettext_lazy
 
-from boucle.during.crisis.forms import CountryPhoneForm, KeyedForm
+from boucle.during.crisis.forms import CountryPhoneForm
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import FlagField, IdField, LineField, PhoneField
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.tasks.actions import TaskDraft
 from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.models import Territory
 
 
-class TaskForm(KeyedForm):
+class TaskForm(forms.Form):
+    form_key = FormKeyField()
     title = LineField(label=gettext_lazy("What to do"), max_length=160)
     role = LineField(
         label=gettext_lazy("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "task-roles"})
@@ -81,7 +83,8 @@ class LinkForm(CountryPhoneForm):
     phone = PhoneField(label=gettext_lazy("Number for field staff to reach the crisis team"), allows_short=True)
 
 
-class MemberForm(CountryPhoneForm, KeyedForm):
+class MemberForm(CountryPhoneForm):
+    form_key = FormKeyField()
     name = LineField(
         label=gettext_lazy("Your name"), max_length=80, widget=forms.TextInput(attrs={"autocomplete": "name"})
     )

@@ -16,7 +16,7 @@ from boucle.during.mutual_aid.policy.actions import set_help_phone
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_keys
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation, Template
 from boucle.foundation.territories import queries as territories_queries
@@ -54,7 +54,7 @@ def start_crisis(*, territory: Territory, user: User, draft: CrisisDraft) -> Sit
     # Lock the surrounding territories, so that two people cannot start overlapping crises at the same moment.
     around = Territory.objects.filter(pk__in=territories_queries.list_ancestor_ids(place.pk))
     list(around.order_by("pk").select_for_update(no_key=True).values_list("pk"))
-    if replay := Situation.objects.filter(form_key=draft.form_key).first():
+    if replay := form_keys.find_replay(Situation, draft.form_key):
         return replay
     same = queries.find_same_crisis(place, draft.nature, draft.scenario)
     if same is not None and same.pk != draft.distinct_from and can_join(user, same):

@@ -9,11 +9,11 @@ from django.utils.translation import gettext_lazy
 
 from boucle.before.plans.activation.forms import NATURE_CHOICES
 from boucle.before.plans.models import Scenario
-from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.workspace.actions import CrisisDraft
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateTimeField, LineField, PhoneField
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Template
@@ -25,7 +25,8 @@ MAX_START_DELAY = timedelta(days=7)
 OTHER = "other"
 
 
-class StartForm(KeyedForm):
+class StartForm(forms.Form):
+    form_key = FormKeyField()
     nature = forms.TypedChoiceField(
         coerce=Nature,
         label=gettext_lazy("Real crisis or exercise?"),

@@ -12,13 +12,13 @@ from django.utils.translation import gettext_lazy
 from boucle.before.dominos.models import Service
 from boucle.before.town.models import HazardZone
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.maps.fields import add_hazard_zone_field, name_zone
 from boucle.during.crisis.zones import cascade, follow_up
 from boucle.during.crisis.zones.drafts import ZoneDraft
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.privacy import addresses as privacy_addresses
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import coverage, geocoder
@@ -29,7 +29,8 @@ from boucle.foundation.territories.models import Territory
 MAX_NAMED_STREETS = 3  # in the title of a drawing that staff did not name
 
 
-class ZoneForm(StreetsMixin, KeyedForm):
+class ZoneForm(StreetsMixin, forms.Form):
+    form_key = FormKeyField()
     kind = forms.TypedChoiceField(
         coerce=ZoneKind,
         label=gettext_lazy("What to record"),
@@ -119,7 +120,8 @@ class ZoneForm(StreetsMixin, KeyedForm):
         return ZoneDraft(data["form_key"], data["kind"], data["where"], data["streets"], data["shape"], is_drawn)
 
 
-class OutageForm(KeyedForm):
+class OutageForm(forms.Form):
+    form_key = FormKeyField()
     service = forms.ModelChoiceField(Service.objects.none(), label=gettext_lazy("Service that is down"))
 
     def __init__(self, *args: Any, territory: Territory, user: User, **options: Any) -> None:

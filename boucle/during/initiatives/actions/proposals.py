@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from boucle.during.initiatives.models import PendingProposal, Photo, Report
 from boucle.during.initiatives.queries import fields
-from boucle.foundation.core import clock, ids, images
+from boucle.foundation.core import clock, form_keys, ids, images
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -101,9 +101,8 @@ def create_pending_proposal(
 
     A second call with the same `form_key` returns the first proposal.
     """
-    existing = PendingProposal.objects.filter(form_key=form_key).first()
-    if existing is not None:
-        return existing
+    if replay := form_keys.find_replay(PendingProposal, form_key):
+        return replay
     secret = ids.generate_secret()
     saved_contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.AUTHOR, details=contact)
     assert saved_contact is not None, "the form asks for an e-mail here"

@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from boucle.during.initiatives import rules
 from boucle.during.initiatives.models import Claim, Report
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import clock, form_keys, ids
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Purpose
@@ -119,9 +119,8 @@ def create_claim(
     form_key: UUID,
 ) -> Claim:
     """Record an organisation's claim to a fiche. Idempotent on `form_key`."""
-    existing = Claim.objects.filter(form_key=form_key).first()
-    if existing is not None:
-        return existing
+    if replay := form_keys.find_replay(Claim, form_key):
+        return replay
     saved_contact = lifecycle_actions.save_contact(contribution=contribution, purpose=Purpose.CLAIMANT, details=contact)
     try:
         with transaction.atomic():

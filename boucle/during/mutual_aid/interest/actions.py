@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.mutual_aid.models import Application, InterestCall
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_keys
 from boucle.foundation.core import text as core_text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -57,9 +57,8 @@ def submit_application(
     *, call: InterestCall, organisation: str, answers: Sequence[str], details: ContactDetails, form_key: UUID
 ) -> Application:
     """Create an application; idempotent on `form_key`. Raise NotAllowedError once the call is closed."""
-    existing = Application.objects.filter(form_key=form_key).first()
-    if existing is not None:
-        return existing
+    if replay := form_keys.find_replay(Application, form_key):
+        return replay
     if call.decided_at is not None or call.closes_on < clock.today():
         raise NotAllowedError(_("This call is closed. Thank you for your interest."))
     contact = Contact.objects.create(

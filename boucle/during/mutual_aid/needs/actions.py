@@ -254,24 +254,12 @@ def _create_unless_repeated(
             submission = lifecycle_actions.ProposalResult(duplicate.contribution, "", False)
         else:
             submission = create(form_key)
-            if not submission.is_new and _is_edited(submission.contribution, content, contact, country):
+            if submission.contribution.erased_at is not None:  # asked again after erasing it
                 submission = create(None)
         if flag and not submission.is_new:
             flag(need=submission.contribution.need)
             submission.contribution.need.refresh_from_db()
     return submission
-
-
-def _is_edited(
-    earlier: Contribution, content: dict[str, Any], contact: lifecycle_actions.ContactDetails, country: str
-) -> bool:
-    """Return whether a form that was sent again, after the Back button, holds new information."""
-    return (
-        earlier.kind != "need"
-        or earlier.text != content["text"]
-        or earlier.erased_at is not None
-        or bool(contact) != _has_contact(earlier, contact, country)
-    )
 
 
 def _list_earlier_submissions(contact: lifecycle_actions.ContactDetails, country: str) -> list[int]:

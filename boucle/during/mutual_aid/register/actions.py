@@ -27,7 +27,7 @@ from boucle.foundation.core.person_names import Name
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.personal_data.actions import endings, suppression
+from boucle.foundation.personal_data.actions import access_log, endings, suppression
 from boucle.foundation.personal_data.enums import ImportedList
 from boucle.foundation.personal_data.suppressions import SuppressionList
 from boucle.foundation.territories.addresses import reader
@@ -146,9 +146,8 @@ def log_access(*, territory: Territory, user: User | None, action: Access, conta
     ids = {contact.pk for contact in contacts}
     if ids:
         only = next(iter(ids)) if len(ids) == 1 else None
-        RegisterAccess.objects.create(
-            territory=territory, user=user, action=action, contact_id=only, count=len(ids), at=clock.now()
-        )
+        shown = {"contact_id": only, "count": len(ids)}
+        access_log.record(RegisterAccess, [shown], territory=territory, user=user, action=action)
 
 
 def log_view(*, people: Iterable[RegisteredPerson], user: User | None) -> None:
@@ -158,15 +157,9 @@ def log_view(*, people: Iterable[RegisteredPerson], user: User | None) -> None:
 
 
 def log_callees_read(callees: list[Callee], reader: User) -> None:
-    """Log each person at most once an hour, for pages that refresh constantly."""
-    now = clock.now()
-    recent = RegisterAccess.objects.filter(user=reader, action=Access.VIEW, at__gt=now - timedelta(hours=1))
-    logged = set(recent.filter(contact__in=[each.contact_id for each in callees]).values_list("contact", flat=True))
-    places = {each.contact_id: each.campaign.territory_id for each in callees if each.contact_id not in logged}
-    RegisterAccess.objects.bulk_create(
-        RegisterAccess(territory_id=place, user=reader, action=Access.VIEW, contact_id=contact, count=1, at=now)
-        for contact, place in places.items()
-    )
+    places = {each.contact_id: each.campaign.territory_id for each in callees}
+    shown = [{"contact_id": contact, "territory_id": place} for contact, place in places.items()]
+    access_log.record(RegisterAccess, shown, is_live=True, user=reader, action=Access.VIEW, count=1)
 
 
 @transaction.atomic

@@ -13,7 +13,7 @@ from boucle.foundation.actors.enums import RequestStatus
 from boucle.foundation.actors.models import Actor, Meeting
 from boucle.foundation.actors.queries import lookups
 from boucle.foundation.actors.queries.requests import build_agreement_path
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import clock, form_keys, ids
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
 from boucle.foundation.messages.enums import Template
@@ -36,9 +36,8 @@ def request_meeting(
     is pending. An actor cannot ask the same actor again until the old request has been purged, unless it was
     accepted and the new one is `about` another contribution.
     """
-    existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()
-    if existing is not None:
-        return existing
+    if replay := form_keys.find_replay(Meeting, form_key, asker=asker):
+        return replay
     rules.check_request(asker, asked, by, Meeting)
     earlier = Meeting.objects.filter(asker=asker, asked=asked)
     if any(about is None or each.about_id == about.pk or each.answer != RequestStatus.ACCEPTED for each in earlier):
@@ -48,7 +47,7 @@ def request_meeting(
     try:
         return _create_meeting(asker, asked, words, form_key, answer, about)
     except IntegrityError:
-        existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()  # concurrent double submission
+        existing = form_keys.find_replay(Meeting, form_key, asker=asker)  # concurrent double submission
         if existing is not None:
             return existing
         raise NotAllowedError(_("They have since written to you: check your email.")) from None

@@ -13,6 +13,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Purpose, State
 from boucle.foundation.lifecycle.models import Contact, ContactReading, Contribution
+from boucle.foundation.personal_data.actions import access_log
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses.values import Address
 
@@ -118,10 +119,9 @@ def access_contacts(*, contribution: Contribution, reader: User) -> list[Contact
     return contacts
 
 
-def log_contact_access(*, contacts: Iterable[Contact], reader: User) -> None:
+def log_contact_access(*, contacts: Iterable[Contact], reader: User, is_live: bool = False) -> None:
     """Log that `reader` saw these contacts. The caller must already have checked permissions."""
-    now = clock.now()
-    ContactReading.objects.bulk_create(ContactReading(contact=contact, reader=reader, at=now) for contact in contacts)
+    access_log.record(ContactReading, ({"contact_id": each.pk} for each in contacts), is_live=is_live, reader=reader)
 
 
 @transaction.atomic(savepoint=False)

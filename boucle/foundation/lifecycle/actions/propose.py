@@ -8,7 +8,7 @@ from uuid import UUID
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock, fast_select, ids
+from boucle.foundation.core import clock, form_keys, ids
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.actions import contact as lifecycle_contact
 from boucle.foundation.lifecycle.actions import content as lifecycle_content
@@ -118,7 +118,7 @@ def _find_replay(form_key: UUID | None) -> ProposalResult | None:
 
     The result has no secret, because secrets are not stored.
     """
-    existing = fast_select.get_by_unique_field(Contribution, "form_key", form_key) if form_key else None
+    existing = form_keys.find_replay(Contribution, form_key)
     return ProposalResult(existing, "", False) if existing else None
 
 

@@ -13,7 +13,7 @@ from boucle.foundation.core import clock, phones
 from boucle.foundation.core.identity import Identity
 from boucle.foundation.core.text import fold
 from boucle.foundation.personal_data import engine, patterns, queries, registry
-from boucle.foundation.personal_data.actions import columns, endings, suppression
+from boucle.foundation.personal_data.actions import access_log, columns, endings, suppression
 from boucle.foundation.personal_data.enums import Operation
 from boucle.foundation.personal_data.models import Access, PendingErasure
 from boucle.foundation.personal_data.registry import Role, Table
@@ -33,7 +33,7 @@ class Outcome:
 
 
 def log_access(*, territory: Territory, user: Any, operation: Operation, count: int) -> None:
-    Access.objects.create(territory=territory, user=user, operation=operation, count=count, at=clock.now())
+    access_log.record(Access, [{"operation": operation, "count": count}], territory=territory, user=user)
 
 
 @transaction.atomic

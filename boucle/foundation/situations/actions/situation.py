@@ -12,7 +12,7 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, form_keys, text
 from boucle.foundation.core.slugs import build_unique_slug
 from boucle.foundation.situations import queries, rules
 from boucle.foundation.situations.enums import Phase
@@ -41,8 +41,7 @@ def activate(
 
     A repeated `form_key` returns the situation that it first created. Raise ValidationError if a field is invalid.
     """
-    replay = Situation.objects.filter(form_key=form_key).first() if form_key else None
-    if replay is not None:
+    if replay := form_keys.find_replay(Situation, form_key):
         return replay
     _check_still_hosted(territory)
     values: dict[str, Any] = {**queries.build_template_fields(template, territory), **fields}
@@ -56,7 +55,7 @@ def activate(
         return _insert_situation(situation, themes)
     except IntegrityError:
         # A concurrent submission of the same form created the row.
-        replay = Situation.objects.filter(form_key=form_key).first() if form_key else None
+        replay = form_keys.find_replay(Situation, form_key)
         if replay is None:
             raise
         return replay

@@ -1,12 +1,12 @@
 """Forms of a participatory budget: the call, an idea, its assessment and a project's progress."""
 
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.core.fields import DateField, EmailField, LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle.forms import RevisionForm
 from boucle.together.consultations.enums import Access, ProjectStage
@@ -49,7 +49,7 @@ class CallForm(DeadlineForm):
         initial=Access.MAIL,
         widget=forms.RadioSelect,
     )
-    form_key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid4, required=False)
+    form_key = FormKeyField()
 
     field_order = ["title", "text", "budget"]
 

@@ -3,7 +3,6 @@
 import zlib
 from collections.abc import Iterable
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
@@ -11,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import DateField, LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.together.consultations.models import Interview, InterviewAnswer, Passage, Survey, SurveyQuestion, SurveySite
 from boucle.together.consultations.surveys import queries
 
@@ -44,7 +44,7 @@ class SurveyForm(forms.Form):
         initial=lambda: "\n".join(map(str, STARTER_QUESTIONS)),
         widget=textarea(8),
     )
-    form_key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid4, required=False)
+    form_key = FormKeyField()
 
 
 class GridForm(SurveyForm):
@@ -98,7 +98,7 @@ class InterviewForm(forms.Form):
         required=False,
     )
     version = forms.IntegerField(widget=forms.HiddenInput, initial=0)
-    form_key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid4)
+    form_key = FormKeyField(per_row=True)  # names the interview, whose version detects other content
 
     def __init__(self, *, survey: Survey, interview: Interview | None, **options: Any) -> None:
         super().__init__(**options)

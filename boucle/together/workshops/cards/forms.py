@@ -5,7 +5,6 @@ Several people may edit one sheet at the same time.
 
 from collections.abc import Sequence
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
@@ -13,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import DateField, EmailField, ImageField, LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.together.consultations.models import Quote
 from boucle.together.workshops.cards import projects
 from boucle.together.workshops.cards.actions.projects import SheetEdit
@@ -55,7 +55,7 @@ class ProjectForm(ConcurrentEditForm):
             "invalid": _("Enter a date, such as 31/03/2027."),
         },
     )
-    form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
+    form_key = FormKeyField()
 
     def __init__(self, data: Any, *, step: Step, card: Card | None) -> None:
         self.card = card

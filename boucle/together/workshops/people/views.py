@@ -13,7 +13,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.foundation.core import fast_select, form_pages, page_cache
+from boucle.foundation.core import fast_select, form_keys, form_pages, page_cache
 from boucle.foundation.core.fields import EmailField, FlagField, IdField, TextField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.params import get_post_int, parse_int
@@ -171,7 +171,7 @@ def save_card(request: HttpRequest, step: Step, participant: Participant) -> Non
         return
     about = cards.find_earlier_card(step, data["about"] or data["origin"] or 0)
     place = cards.Place(data["lane"] or 0, about, data["worksheet"] or 0)
-    cards.create_card(step=step, text=text, place=place, author=participant, form_key=access.get_form_key(request))
+    cards.create_card(step=step, text=text, place=place, author=participant, form_key=form_keys.read(request.POST))
 
 
 @_participant_action

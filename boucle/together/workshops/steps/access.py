@@ -1,7 +1,5 @@
 """Helpers shared by workshop views: workshop lookup, idempotency keys, dashboard URLs and the error page."""
 
-from uuid import UUID
-
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -34,13 +32,6 @@ def get_workshop_or_404(request: HttpRequest, code: str) -> Workshop:
     if not live_views.is_background_write(request):  # background writes render no page
         layout.set_page_territory(request, workshop.contribution.territory)
     return workshop
-
-
-def get_form_key(request: HttpRequest) -> UUID | None:
-    try:
-        return UUID(request.POST.get("form_key", ""))
-    except ValueError:
-        return None
 
 
 def build_dashboard_url(workshop: Workshop, number: int) -> str:

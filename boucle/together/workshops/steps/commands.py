@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import form_keys
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import views as live_views
@@ -134,7 +135,7 @@ def _reveal_event(command: Command) -> str:
 
 
 def _add_paper_cards(command: Command) -> str:
-    key = access.get_form_key(command.request)
+    key = form_keys.parse(command.request.POST.get("form_key"))
     created = cards.create_cards_from_paper(
         step=command.step, user=command.user, text=command.get_text("text"), place=command.place, form_key=key
     )

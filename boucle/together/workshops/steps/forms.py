@@ -1,13 +1,13 @@
 """Forms for a workshop, its steps and its photos."""
 
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from boucle.foundation.core.fields import DateTimeField, ImageField, LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.situations.models import Situation
 from boucle.together.workshops.enums import TYPES_WITH_INPUTS, StepType
 from boucle.together.workshops.formats.presets import FORMATS, OFFERED_FORMATS
@@ -75,7 +75,7 @@ class WorkshopForm(DetailsForm):
         initial="innovation",
         error_messages={"required": _("Choose a format: its steps can be changed afterwards.")},
     )
-    form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
+    form_key = FormKeyField()
 
     def __init__(self, data: Any, *, situation: Situation | None, **options: Any) -> None:
         super().__init__(data, **options)

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import form_pages
+from boucle.foundation.core import form_keys, form_pages
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.situations import queries as situations_queries
 from boucle.together.consultations.views.facilitate.layout import get_coordinated_territory
@@ -54,7 +54,7 @@ def edit_workshop(request: MemberRequest, reference: str) -> HttpResponseBase:
     workshop, user = access.get_facilitated_or_404(request, reference)
     contribution = workshop.contribution
     if "copy" in request.POST:
-        copy = copying.copy_workshop(workshop=workshop, user=user, form_key=access.get_form_key(request))
+        copy = copying.copy_workshop(workshop=workshop, user=user, form_key=form_keys.read(request.POST))
         messages.success(request, _("This is the copy. Give it a title and a date."))
         return redirect("workshops:settings", copy.contribution.reference)
     initial = {

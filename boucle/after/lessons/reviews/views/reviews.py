@@ -1,7 +1,6 @@
 """Views to list, show and record a territory's reviews."""
 
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.core.paginator import Paginator
@@ -23,6 +22,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, form_pages, page_cache
 from boucle.foundation.core.fields import DateField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
@@ -60,7 +60,7 @@ class ReviewForm(EventChoiceForm):
         widget=forms.CheckboxSelectMultiple,
         required=False,
     )
-    key = forms.UUIDField(widget=forms.HiddenInput, required=False)
+    key = FormKeyField()
 
 
 PAGE_SIZE = 5
@@ -112,7 +112,7 @@ def create_review(request: MemberRequest, slug: str) -> HttpResponseBase:
     return form_pages.form_page(
         request,
         ReviewForm,
-        form_options={"events": lookups.list_events(place), "initial": {"key": uuid4()}},
+        form_options={"events": lookups.list_events(place)},
         title=_("Write a review"),
         lede=_("The review, its outcomes and its reliability. It will be public."),
         cancel_url=reverse("lessons:dashboard", args=[place.slug]),

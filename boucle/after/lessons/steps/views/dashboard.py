@@ -1,7 +1,6 @@
 """Staff views: the lessons dashboard, creating a lesson, entering a testimony and setting an embargo."""
 
 from typing import Any
-from uuid import uuid4
 
 from django.core.paginator import Paginator
 from django.db import transaction
@@ -86,14 +85,14 @@ def _get_requested_testimonies(request: HttpRequest) -> list[Testimony]:
 
 def _get_initial_from_testimonies(chosen: list[Testimony]) -> dict[str, Any]:
     event = next((testimony.event_id for testimony in chosen if testimony.event_id), None)
-    return {"raw": "\n\n".join(testimony.words for testimony in chosen), "event": event, "key": uuid4()}
+    return {"raw": "\n\n".join(testimony.words for testimony in chosen), "event": event}
 
 
 def _get_initial_from_review(review: Review, line: str) -> dict[str, Any]:
     lines = review.lines
     chosen = lines[int(line) - 1] if 0 < parse_int(line, 0) <= len(lines) else ""
     title = documents_engine.summarize(chosen, MAX_TITLE_LENGTH)
-    return {"title": title, "raw": chosen or review.changed, "event": review.event_id, "key": uuid4()}
+    return {"title": title, "raw": chosen or review.changed, "event": review.event_id}
 
 
 @transaction.atomic
@@ -113,7 +112,7 @@ def enter_testimony(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Enter a testimony received by phone or on paper."""
     place, user = base.get_managed_territory(request, slug)
     options: dict[str, Any] = {"events": lookups.list_events(place), "places": views.get_place_names(place)}
-    form = StaffTestimonyForm(form_pages.get_post_data(request), initial={"key": uuid4()}, **options)
+    form = StaffTestimonyForm(form_pages.get_post_data(request), **options)
     return form_pages.form_page(
         request,
         form,

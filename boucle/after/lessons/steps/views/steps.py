@@ -4,7 +4,7 @@ from collections.abc import Callable
 from datetime import date, datetime, time
 from functools import partial
 from typing import Any
-from uuid import UUID, uuid4
+from uuid import UUID
 
 from django.contrib import messages
 from django.db import transaction
@@ -214,7 +214,7 @@ def create_task(request: MemberRequest, reference: str) -> HttpResponseBase:
     people = lookups.list_possible_owners(lesson.contribution.territory)
     title = Truncator(" ".join(_get_proposed_text(lesson).split())).chars(160)
     is_assigned = Task.objects.filter(origin=lesson.pk, title=title).exists()
-    form = partial(TaskForm, people=people, initial={"key": uuid4(), "title": "" if is_assigned else title})
+    form = partial(TaskForm, people=people, initial={"title": "" if is_assigned else title})
     labels = (
         _("An action"),
         _("An action and its deadline. The owner will see it in their actions."),

@@ -12,7 +12,7 @@ from boucle.after.library.engine import report_articles, report_parser
 from boucle.after.library.models import Draft
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, isolation, text
+from boucle.foundation.core import clock, form_keys, isolation, text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
@@ -27,9 +27,8 @@ def create_draft(*, territory: Territory, user: User, words: str, form_key: UUID
     or the text has no session.
     """
     accounts_rules.check_coordinate(user, territory.pk)
-    draft = Draft.objects.filter(form_key=form_key).first()
-    if draft is not None:
-        return draft
+    if replay := form_keys.find_replay(Draft, form_key):
+        return replay
     try:
         report = isolation.FILES.run(report_parser.parse_report, words)
     except isolation.IsolationError as error:
@@ -40,7 +39,7 @@ def create_draft(*, territory: Territory, user: User, words: str, form_key: UUID
         )
     report_data = report_articles.assign_keys(report.as_json())
     with transaction.atomic():  # only now, so that other writers do not wait for the parser
-        return Draft.objects.filter(form_key=form_key).first() or Draft.objects.create(
+        return form_keys.find_replay(Draft, form_key) or Draft.objects.create(
             territory=territory,
             user=user,
             title=report.title or fit(Draft, "title", report.sessions[0].title),

@@ -20,7 +20,6 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.events import action_recorded
@@ -151,11 +150,8 @@ def read_recipients_and_log_access(*, activation: Activation, reader: User) -> l
 
 
 def log_reading(recipients: list[Recipient], reader: User) -> None:
-    """Log each access to contact details at most once an hour, because pages refresh constantly."""
     contacts = [each.contact for each in recipients if each.contact]
-    recent = ContactReading.objects.filter(reader=reader, contact__in=contacts, at__gt=clock.now() - timedelta(hours=1))
-    logged = set(recent.values_list("contact", flat=True))
-    lifecycle_actions.log_contact_access(contacts=[each for each in contacts if each.pk not in logged], reader=reader)
+    lifecycle_actions.log_contact_access(contacts=contacts, reader=reader, is_live=True)
 
 
 @transaction.atomic

@@ -15,7 +15,7 @@ from boucle.before.plans.activation.queries import ACTIVE_MEASURES, list_offered
 from boucle.before.plans.models import Exercise, Measure, Plan, Scenario
 from boucle.before.plans.registry import PastLesson
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, form_keys, text
 from boucle.foundation.lifecycle.enums import LinkType
 from boucle.foundation.lifecycle.models import Link
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -55,9 +55,8 @@ def schedule_exercise(
     rules.check_manage(plan, user)
     title = _normalize_title(title)
     _validate_exercise(plan, title, on, scenario)
-    existing = Exercise.objects.filter(form_key=form_key).first() if form_key else None
-    if existing is not None:
-        return existing
+    if replay := form_keys.find_replay(Exercise, form_key):
+        return replay
     defaults = {
         "scenario": scenario,
         "is_open": is_open,
@@ -117,9 +116,8 @@ def create_exercise_from_lessons(
     """
     rules.check_manage(plan, user)
     scenarios.lock_plan(plan)
-    existing = Exercise.objects.filter(form_key=form_key).first() if form_key else None
-    if existing is not None:
-        return existing
+    if replay := form_keys.find_replay(Exercise, form_key):
+        return replay
     _validate_lessons(plan, lessons)
     _validate_unique_exercise(plan, title, on)
     played = _create_lesson_scenario(plan, user, title, lessons)

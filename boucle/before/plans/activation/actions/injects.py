@@ -14,7 +14,7 @@ from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.activation.actions.activations import lock_activation
 from boucle.before.plans.models import Activation, Inject, Played, Scenario
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, form_keys, text
 from boucle.foundation.core.text import truncate
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
@@ -33,7 +33,7 @@ def add_inject(*, scenario: Scenario, user: User, form_key: UUID | None = None, 
     """
     plans_rules.check_manage(scenario.plan, user)
     activations.lock_scenario(scenario)
-    result = Inject.objects.filter(form_key=form_key).first() if form_key else None
+    result = form_keys.find_replay(Inject, form_key)
     return result or _save_inject(Inject(scenario=scenario, form_key=form_key), fields)
 
 

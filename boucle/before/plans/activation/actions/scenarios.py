@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans import rules
 from boucle.before.plans.models import Measure, Plan, Scenario
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import text
+from boucle.foundation.core import form_keys, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_NAME_LENGTH = 120
@@ -33,9 +33,8 @@ def create_scenario(
     """
     rules.check_manage(plan, user)
     lock_plan(plan)
-    existing = Scenario.objects.filter(form_key=form_key).first() if form_key else None
-    if existing is not None:
-        return existing
+    if replay := form_keys.find_replay(Scenario, form_key):
+        return replay
     scenario = Scenario(plan=plan, form_key=form_key)
     return _save_scenario(scenario, name, measures, fields)
 

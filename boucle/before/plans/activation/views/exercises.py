@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.http import HttpRequest, HttpResponseBase
@@ -22,6 +21,7 @@ from boucle.before.plans.registry import PastLesson
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, form_pages
 from boucle.foundation.core.fields import DateField, LineField
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.situations.views import layout
@@ -49,10 +49,10 @@ class ExerciseForm(forms.Form):
         help_text=gettext_lazy("Otherwise only the crisis team sees it (unannounced exercise)."),
         required=False,
     )
-    form_key = forms.UUIDField(required=False, widget=forms.HiddenInput)
+    form_key = FormKeyField()
 
     def __init__(self, *args: Any, plan: Plan, **options: Any) -> None:
-        super().__init__(*args, **{"initial": {"form_key": uuid4()}, **options})
+        super().__init__(*args, **options)
         self.fields["on"].widget.attrs["min"] = clock.today().isoformat()
         field = self.fields["scenario"]
         assert isinstance(field, forms.ModelChoiceField)
@@ -170,7 +170,6 @@ def _get_exercise_initial(plan: Plan, requested: list[PastLesson], newest: list[
         "title": queries.build_unique_title(plan, full_title),
         "on": queries.suggest_exercise_date(),
         "lessons": [str(past_lesson.contribution) for past_lesson in requested or newest],
-        "form_key": uuid4(),
     }
 
 

@@ -1,7 +1,5 @@
 """Views to edit scenarios and their injects (the fictional events of an exercise), and to activate a scenario."""
 
-from uuid import uuid4
-
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -152,7 +150,7 @@ def edit_inject(request: MemberRequest, slug: str, number: int, inject: int) -> 
 def _handle_inject_form(
     request: HttpRequest, plan: Plan, scenario: Scenario, inject: Inject | None
 ) -> HttpResponseBase:
-    initial = {"form_key": None if inject else uuid4(), **_get_inject_prefill(request, inject)}
+    initial = _get_inject_prefill(request, inject)
     form = InjectForm(form_pages.get_post_data(request), instance=inject, initial=initial)
     return form_pages.form_page(
         request,

@@ -4,7 +4,6 @@ from collections.abc import Callable
 from typing import Any
 from uuid import uuid4
 
-from django import forms
 from django.contrib import messages
 from django.http import Http404, HttpResponseBase
 from django.shortcuts import redirect, render
@@ -21,6 +20,7 @@ from boucle.before.town.enums import Content
 from boucle.before.town.records import views as records_views
 from boucle.foundation.accounts.views.current_user import MemberRequest
 from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.models import Contribution
@@ -31,7 +31,7 @@ CONTENTS = (Content.DIRECTORY, Content.STAKES, Content.REFUGES)
 class ChoiceForm(ButtonForm):
     section = LineField()
     record = LineField()
-    form_key = forms.UUIDField()
+    form_key = FormKeyField()
 
 
 def choice_page(

@@ -2,7 +2,6 @@
 
 from dataclasses import asdict, replace
 from typing import Any, cast
-from uuid import uuid4
 
 from django import forms
 from django.conf import settings
@@ -14,6 +13,7 @@ from boucle.before.plans.cards import engine as cards_engine
 from boucle.before.plans.models import Plan
 from boucle.before.plans.notes.tasks.queries import PlannedTask
 from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.form_keys import FormKeyField
 
 USUAL_MINUTES = (0, 15, 30, 60, 120, 180, 360, 720, 1440, 2880)
 
@@ -40,7 +40,7 @@ class TaskForm(forms.Form):
     )
     accept = forms.BooleanField(required=False)
     seen = forms.CharField(widget=forms.HiddenInput, required=False)
-    form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
+    form_key = FormKeyField()
 
     def __init__(self, data: Any, *, plan: Plan, task: PlannedTask, seen: str) -> None:
         super().__init__(data, initial={**asdict(task), "delay": _get_delay_key(task), "seen": seen})

@@ -16,7 +16,7 @@ from boucle.before.town.records import queries
 from boucle.before.town.records.actions import contacts, locking, ordering
 from boucle.before.town.records.sets import EntrySet
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_keys
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
@@ -43,9 +43,8 @@ def add_entry(
     `user` is None from the command line. Raises if the user cannot edit the set, or a constraint fails.
     """
     locking.lock_for_edit(entry_set, user)
-    created: Entry | None = entry_set.type.objects.filter(form_key=form_key).first() if form_key else None
-    if created is not None:
-        return created
+    if replay := form_keys.find_replay(entry_set.type, form_key):
+        return replay
     draft = EntryDraft({**fields, "form_key": form_key}, contact)
     _validate(_build_entry(entry_set, draft, 1))
     return _add_drafts(entry_set, user, [draft])[0]

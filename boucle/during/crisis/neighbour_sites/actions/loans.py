@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from typing import Any
-from uuid import UUID, uuid5
+from uuid import UUID
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -18,7 +18,7 @@ from boucle.during.crisis.queries import find_lending_group, is_exercise
 from boucle.during.crisis.sources.actions import sources
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_keys
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.actions.notifier import Email, notify
@@ -51,7 +51,7 @@ def ask(*, room: Room, user: User, draft: RequestDraft) -> Asked:
     lender = draft.record.town if draft.record else find_lending_group(borrower)
     if lender is None or lender == borrower:
         raise NotAllowedError(_("There is no group of communes to ask."))
-    uid = uuid5(draft.form_key, f"{room.pk} {lender.pk} {draft}")
+    uid = form_keys.derive(draft.form_key, room.pk, lender.pk, draft)
     fields: dict[str, Any] = {"uid": uid, "is_exercise": is_played, "created_at": clock.now()}
     received = ResourceRequest(**fields, is_incoming=True, territory=lender, partner=borrower)
     steps.lock_rooms([room, steps.find_room(received)])

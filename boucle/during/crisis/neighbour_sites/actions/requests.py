@@ -7,7 +7,7 @@ import json
 from dataclasses import asdict, dataclass
 from datetime import timedelta
 from http import HTTPStatus
-from uuid import UUID, uuid5
+from uuid import UUID
 
 from django.conf import settings
 from django.db import transaction
@@ -23,7 +23,7 @@ from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.sources import fetchers
 from boucle.during.crisis.sources.actions import sources
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, http_client
+from boucle.foundation.core import clock, form_keys, http_client
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 RETRY_INTERVAL = timedelta(seconds=30)
@@ -57,7 +57,7 @@ def create_request(
     if room.situation.is_closed:
         raise NotAllowedError(_("This situation is closed."))
     fields = {"room": room, "is_incoming": False, "is_exercise": is_exercise(room), "created_at": clock.now()}
-    uid = uuid5(form_key, f"{room.pk} {name} {quantity} {note}")
+    uid = form_keys.derive(form_key, room.pk)
     request, is_new = neighbour.requests.get_or_create(
         uid=uid, defaults={**fields, "name": name, "territory": neighbour.territory}
     )

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from uuid import UUID, uuid5
+from uuid import UUID
 
 from django.db import transaction
 from django.utils import timezone
@@ -15,7 +15,7 @@ from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Decree, Room, Zone
 from boucle.during.crisis.orders.decrees import wording
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, formatting
+from boucle.foundation.core import clock, form_keys, formatting
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -42,7 +42,8 @@ def issue_decree(*, room: Room, user: User, role: str, draft: DecreeDraft) -> De
     An order may be issued or lifted after the crisis is closed.
     """
     rules.check_publish(room, user)
-    room, uid = actions.lock_room(room), uuid5(draft.form_key, f"{room.pk} {draft.text}")
+    room = actions.lock_room(room)
+    uid = form_keys.derive(draft.form_key, room.pk, draft.text)
     if existing := room.orders.filter(uid=uid).first():
         return existing
     if draft.repeals is not None and draft.repeals.repealed_by.exists():

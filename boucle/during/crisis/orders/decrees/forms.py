@@ -7,9 +7,9 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.enums import DecreeKind
-from boucle.during.crisis.forms import KeyedForm
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField, textarea
+from boucle.foundation.core.form_keys import FormKeyField
 
 MAX_TEXT_LENGTH = 10_000
 SUBJECT_LABELS = {
@@ -26,7 +26,8 @@ OPTIONAL_FIELDS = {
 }
 
 
-class DecreeForm(KeyedForm):
+class DecreeForm(forms.Form):
+    form_key = FormKeyField()
     subject = LineField(help_text=_("This goes in the log: name nobody."), max_length=500)
     holder = LineField(label=_("Owner or holder"), max_length=200)
     destination = LineField(label=_("Place of delivery"), max_length=200, required=False)

@@ -15,13 +15,17 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.columns import fit
+from boucle.foundation.personal_data.actions import access_log
 from boucle.foundation.situations.models import Situation
-
-SAME_READING = timedelta(minutes=10)  # a page that refreshes itself is logged once in this time
 
 
 def log_access(
-    *, situation: Situation, cases: Iterable[Case], user: User | None, team: str = "", period: timedelta = SAME_READING
+    *,
+    situation: Situation,
+    cases: Iterable[Case],
+    user: User | None,
+    team: str = "",
+    period: timedelta = access_log.SAME_READING,
 ) -> None:
     team = fit(CaseAccess, "team", team)
     named = [case for case in cases if case.name or case.phones]
@@ -31,7 +35,7 @@ def log_access(
     seen = {pk for ids in recent for pk in ids}
     if new := [case for case in named if case.pk not in seen]:
         ids = [case.pk for case in new]
-        CaseAccess.objects.create(situation=situation, user=user, team=team, case_ids=ids, at=clock.now())
+        access_log.record(CaseAccess, [{"case_ids": ids}], situation=situation, user=user, team=team)
         if contacts := [case.contact_id for case in new if case.contact_id]:
             people = RegisteredPerson.objects.filter(contact__in=contacts).select_related("territory", "contact")
             register_actions.log_view(people=people, user=user)

@@ -38,6 +38,7 @@ from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import form_pages, params
 from boucle.foundation.core.shortcuts import build_shared_url, or_404
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.tasks.models import Task
 
 
@@ -89,7 +90,9 @@ def team_sheet(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseB
         team_actions.dismiss_team(team=team, user=ctx.user)
         return redirect("crisis:field_staff", ctx.room.pk)
     roster = or_404(rosters.find_roster(team))
-    members.log_reading(contacts=[line.member.contact for line in roster.lines], user=ctx.user)
+    lifecycle_actions.log_contact_access(
+        contacts=[line.member.contact for line in roster.lines], reader=ctx.user, is_live=True
+    )
     waiting = [door for door in doors.list_doors(list(queries.select_doors(situation, team.streets))) if door.is_open]
     cases = [case for door in waiting for case in door.cases]
     access.log_access(situation=situation, cases=cases, user=ctx.user)
@@ -147,7 +150,9 @@ def _run_command(request: HttpRequest, ctx: RoomContext) -> bool:
 def _build_list_context(request: HttpRequest, ctx: RoomContext, streets: list[dict[str, Any]]) -> dict[str, Any]:
     room = ctx.room
     listed = rosters.list_rosters(ctx.room.situation)
-    members.log_reading(contacts=[line.member.contact for each in listed for line in each.lines], user=ctx.user)
+    lifecycle_actions.log_contact_access(
+        contacts=[line.member.contact for each in listed for line in each.lines], reader=ctx.user, is_live=True
+    )
     owners = {street: each.team.name for each in listed for street in each.team.streets}
     remaining = {each["street"]: each["remaining"] for each in streets}
     can_join = room.join_key and not room.situation.is_closed

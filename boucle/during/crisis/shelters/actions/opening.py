@@ -26,7 +26,7 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.accounts.rules import DENIED_MESSAGES
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import clock, form_keys, ids
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.core.person_names import build_name_key
@@ -164,7 +164,7 @@ def open_shelter(*, room: Room, user: User, draft: ShelterDraft, form_key: UUID)
     """
     rules.check_publish(room, user)
     room = actions.lock_room(room)
-    if replay := room.shelters.filter(form_key=form_key).first():
+    if replay := form_keys.find_replay(Shelter, form_key, room=room):
         return replay, False
     wanted = build_name_key(f"{draft.name} {draft.address}")
     for shelter in queries.select_shelters(room).filter(closed_at=None):

@@ -3,6 +3,7 @@
 In these functions, `user` is None for staff who use the shelter's check-in link.
 """
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
@@ -25,7 +26,7 @@ from boucle.during.crisis.shelters.actions import publication
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals.actions import ingest, triage
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_keys
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.core.person_names import build_name_key
@@ -34,6 +35,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.personal_data.actions import access_log
 from boucle.foundation.situations.actions.situation import invalidate_pages
 from boucle.foundation.territories.addresses.values import Address
 
@@ -111,9 +113,8 @@ def check_in(
     now = clock.acted_at()
     saved = []
     for number, draft in enumerate(drafts):
-        # Include the content in the key. A form reused with the Back button then still saves the next household.
-        key = uuid5(form_key, f"{shelter.pk} {number} {draft}")
-        if Household.objects.filter(form_key=key).exists():
+        key = form_keys.derive(form_key, shelter.pk, number, draft)
+        if form_keys.find_replay(Household, key):
             continue
         household = Household(shelter=locked, arrived_at=now, left_at=now if has_left else None, form_key=key)
         _copy_draft_fields(household, draft)
@@ -244,15 +245,6 @@ def _end_signal(household: Household, user: User) -> None:
 
 
 def log_access(*, households: Sequence[Household], user: User | None, is_search: bool = False) -> None:
-    shelter_ids = [household.shelter_id for household in households]
-    RegisterAccess.objects.bulk_create(
-        RegisterAccess(
-            shelter_id=pk,
-            user=user,
-            is_by_link=user is None,
-            is_search=is_search,
-            count=shelter_ids.count(pk),
-            at=clock.now(),
-        )
-        for pk in set(shelter_ids)
-    )
+    counts = Counter(household.shelter_id for household in households)
+    shown = [{"shelter_id": pk, "count": count} for pk, count in counts.items()]
+    access_log.record(RegisterAccess, shown, user=user, is_by_link=user is None, is_search=is_search)

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from typing import Any
-from uuid import uuid5
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
@@ -30,7 +29,7 @@ from boucle.during.crisis.views import (
     staff_view,
 )
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import form_pages
+from boucle.foundation.core import form_keys, form_pages
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import build_shared_url, or_404
 
@@ -55,7 +54,7 @@ def shelter_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
 
     def open_from_form(data: dict[str, Any]) -> None:
         draft = form.build_draft()
-        key = uuid5(data["form_key"], f"{ctx.room.pk} {draft}")
+        key = form_keys.derive(data["form_key"], room.pk)
         _flash_opening(request, *opening.open_shelter(room=room, user=ctx.user, draft=draft, form_key=key))
 
     return form_pages.form_page(

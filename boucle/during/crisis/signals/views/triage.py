@@ -19,7 +19,7 @@ from boucle.during.crisis.signals.forms import CommandForm, TriageForm
 from boucle.during.crisis.signals.views.pages import get_signal_or_404, render_signal
 from boucle.during.crisis.team.views.feedback import flash_task_reach
 from boucle.during.crisis.views import RoomContext, room_view
-from boucle.foundation.core import form_pages
+from boucle.foundation.core import form_keys, form_pages
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -105,7 +105,7 @@ def _log(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> 
 
 
 def _reply(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> None:
-    key = forms.UUIDField().clean(data["key"])
+    key = form_keys.read(request.POST, "key")
     message = _get_message(signal, data)
     sms.reply_to_sender(message=message, user=ctx.user, text=data["text"], key=key)
     if signal.last_seen_message is None:

@@ -1,6 +1,5 @@
 """Let field workers without an account join a team through a secret link."""
 
-from collections.abc import Sequence
 from datetime import timedelta
 from uuid import UUID
 
@@ -13,17 +12,15 @@ from boucle.during.crisis.models import Room, TeamMember
 from boucle.during.crisis.team import queries
 from boucle.during.crisis.team.actions import teams
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import clock, form_keys, ids
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Purpose
-from boucle.foundation.lifecycle.models import Contact, ContactReading
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.tasks import actions as tasks_actions
 
 CONTACT_RETENTION = timedelta(days=90)
 MAX_MEMBERS = 1000
-SAME_READING = timedelta(minutes=10)  # a page that refreshes itself is logged once in this time
 
 
 @transaction.atomic
@@ -53,7 +50,7 @@ def join(*, room: Room, name: str, phone: str, role: str, form_key: UUID) -> Tea
     """Add a field worker to the team named `role`, and assign them its open tasks. Idempotent on `form_key`."""
     locked = actions.lock_room(room)
     members = TeamMember.objects.filter(team__situation=locked.situation)
-    if replay := members.filter(form_key=form_key).first():
+    if replay := form_keys.find_replay(TeamMember, form_key, team__situation=locked.situation):
         return replay
     if members.count() >= MAX_MEMBERS:
         raise NotAllowedError(_("Too many people have joined: call the crisis team."))
@@ -81,9 +78,3 @@ def remove_member(*, member: TeamMember, user: User) -> None:
     member.contact.delete()
     if member.team.link_key:
         teams.replace_link(team=member.team, user=user)
-
-
-def log_reading(*, contacts: Sequence[Contact], user: User) -> None:
-    recent = ContactReading.objects.filter(contact__in=contacts, reader=user, at__gt=clock.now() - SAME_READING)
-    logged = set(recent.values_list("contact", flat=True))
-    lifecycle_actions.log_contact_access(contacts=[each for each in contacts if each.pk not in logged], reader=user)

@@ -13,6 +13,7 @@ from boucle.during.crisis.models import Room
 from boucle.during.crisis.team import queries
 from boucle.during.crisis.team.actions import teams
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import form_keys
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
@@ -31,7 +32,7 @@ def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: st
     """
     room = actions.lock_room(room)
     situation = room.situation
-    if draft.form_key and (replay := Task.objects.filter(form_key=draft.form_key).first()):
+    if replay := form_keys.find_replay(Task, draft.form_key):
         return replay
     if situation.is_closed:
         raise NotAllowedError(_("This situation is closed."))

@@ -1,6 +1,5 @@
 """Submit a statement for moderation and follow it through its private link."""
 
-import uuid
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponseBase
@@ -10,7 +9,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import form_keys, page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -36,7 +35,7 @@ def submit_statement(request: HttpRequest, participant: Participant, code: str) 
         "submitted_text": text[:600],
         "max_length": MAX_STATEMENT_LENGTH,
     }
-    context["key"] = _parse_form_key(request.POST.get("key", ""))
+    context["key"] = form_keys.parse(request.POST.get("key"))
     template = "consultations/participate/submit_statement.html"
     if request.method != "POST":
         return render(request, template, context)
@@ -44,7 +43,9 @@ def submit_statement(request: HttpRequest, participant: Participant, code: str) 
         message = _("Too many statements have come from your network this hour. Try again in an hour.")
         return render(request, template, context | {"error_message": message}, status=429)
     try:
-        submission = actions.submit_statement(consultation=consultation, text=text, form_key=context["key"])
+        submission = actions.submit_statement(
+            consultation=consultation, text=text, form_key=form_keys.read(request.POST, "key")
+        )
     except NotAllowedError as error:
         return render(request, template, context | {"error_message": str(error)}, status=422)
     context["text"] = submission.contribution.title
@@ -52,13 +53,6 @@ def submit_statement(request: HttpRequest, participant: Participant, code: str) 
         reverse("consultations:follow_statement", args=[submission.secret]) if submission.secret else ""
     )
     return render(request, "consultations/participate/statement_submitted.html", context)
-
-
-def _parse_form_key(text: str) -> uuid.UUID:
-    try:
-        return uuid.UUID(text)
-    except ValueError:
-        return uuid.uuid4()
 
 
 @never_cache

@@ -1,7 +1,6 @@
 """List a territory's consultations, create one and edit its settings."""
 
 from typing import Any
-from uuid import uuid4
 
 from django import forms
 from django.core.exceptions import ValidationError
@@ -13,6 +12,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import form_pages
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.territories.models import Territory
@@ -144,7 +144,7 @@ class CreateConsultationForm(SettingsForm):
         max_length=20,
         required=False,
     )
-    form_key = forms.UUIDField(widget=forms.HiddenInput, required=False)
+    form_key = FormKeyField()
 
     def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
         initial = {
@@ -152,7 +152,6 @@ class CreateConsultationForm(SettingsForm):
             "anonymity": "yes",
             "is_hidden": True,
             "minimum_cell": 5,
-            "form_key": uuid4(),
             **(options.pop("initial", None) or {}),
         }
         super().__init__(*args, initial=initial, **options)

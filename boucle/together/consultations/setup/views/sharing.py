@@ -1,13 +1,12 @@
 """Copy a consultation, and add or remove its co-facilitators."""
 
-from django import forms
 from django.contrib import messages
 from django.http import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import form_pages
+from boucle.foundation.core import form_keys, form_pages
 from boucle.foundation.core.fields import IdField, LineField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.together.consultations import rules
@@ -20,16 +19,11 @@ class TeamForm(ButtonForm):
     email = LineField()
 
 
-class CopyForm(forms.Form):
-    form_key = forms.UUIDField(required=False)
-
-
 @member_view("POST")
 def copy_consultation(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Copy a consultation into a new draft, without its people or answers."""
     source, user = layout.get_facilitated_or_404(request, reference)
-    form = CopyForm(request.POST)
-    form_key = form.cleaned_data["form_key"] if form.is_valid() else None
+    form_key = form_keys.derive(form_keys.read(request.POST), source.pk)  # one page offers to copy each
     copy = duplicate.copy_consultation(source=source, user=user, form_key=form_key)
     messages.success(request, _("The copy is created, without the people and their answers."))
     return layout.redirect_to_route("settings", copy)

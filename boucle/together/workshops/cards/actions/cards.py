@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from uuid import UUID, uuid5
+from uuid import UUID
 
 from django.db import IntegrityError, transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock, fast_select
+from boucle.foundation.core import clock, form_keys
 from boucle.foundation.core import text as core_text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -52,9 +52,8 @@ def create_card(
 
 def insert_card(step: Step, text: str, place: Place, author: Participant | None, form_key: UUID | None) -> Card:
     """Insert a card without checking who may write in the step."""
-    existing = fast_select.get_by_unique_field(Card, "form_key", form_key) if form_key else None
-    if existing is not None:
-        return existing
+    if replay := form_keys.find_replay(Card, form_key):
+        return replay
     card = Card(step=step, text=clean_card_text(text), author=author, form_key=form_key, written_at=clock.now())
     card.lane = _get_valid_lane(step, place.lane)
     card.subject = place.about if step.type == StepType.GRID else None
@@ -107,7 +106,7 @@ def create_cards_from_paper(
     if len(lines) > MAX_PAPER_CARDS:
         raise NotAllowedError(_("Enter at most %(number)d cards at a time.") % {"number": MAX_PAPER_CARDS})
     return [
-        insert_card(step, line, place or Place(), None, uuid5(form_key, f"{number} {line}") if form_key else None)
+        insert_card(step, line, place or Place(), None, form_keys.derive(form_key, number, line) if form_key else None)
         for number, line in enumerate(lines)
     ]
 
