@@ -28,9 +28,6 @@ class Laptop(models.Model):
     class Meta:
         ordering = ["-id"]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class RestorePoint(models.Model):
     """The site's rows just after a restore: the last state that the site and the laptop have in common."""
@@ -42,9 +39,6 @@ class RestorePoint(models.Model):
 
     class Meta:
         ordering = ["-made_at", "-id"]
-
-    def __str__(self) -> str:
-        return str(self.uid)
 
 
 class RestorePart(models.Model):
@@ -95,6 +89,3 @@ class Conflict(models.Model):
 
     class Meta:
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return str(self.pk)

@@ -259,9 +259,6 @@ class Note(models.Model):
     class Meta:
         ordering = ["-at", "-id"]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class Notice(models.Model):
     """How one household is told of one decision."""
@@ -276,9 +273,6 @@ class Notice(models.Model):
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["recognition", "file"], name="victim_notified_once")]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class Visit(models.Model):
     """The survey's visit to one of the crisis's doors, and what was seen there."""
@@ -292,9 +286,6 @@ class Visit(models.Model):
     class Meta:
         db_table = "recovery_door"  # its released name
         ordering = ["door__street", "door__number", "door__address"]
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
 
 class Cost(models.Model):

@@ -13,6 +13,3 @@ class Addition(models.Model):
 
     class Meta:
         indexes = [models.Index(fields=["model", "record_id"], name="addition_record")]
-
-    def __str__(self) -> str:
-        return f"{self.model} {self.record_id}"

@@ -159,6 +159,3 @@ class ApiCall(models.Model):
     class Meta:
         ordering = ["key", "hour"]
         constraints = [models.UniqueConstraint(fields=["key", "hour"], name="api_call_once")]
-
-    def __str__(self) -> str:
-        return f"{self.key_id} {self.hour:%Y-%m-%d %H}"

@@ -37,9 +37,6 @@ class IndexRow(models.Model):
             ),
         ]
 
-    def __str__(self) -> str:
-        return f"{self.lane}/{self.territory_id}/{self.theme_id}: {self.contribution_id}"
-
 
 class Document(models.Model):
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="document")
@@ -155,9 +152,6 @@ class Alert(models.Model):
             )
         ]
 
-    def __str__(self) -> str:
-        return f"{self.subscription_id}"
-
 
 class AlertKey(models.Model):
     """An index entry that finds an alert by its territory and its rarest stem."""
@@ -171,9 +165,6 @@ class AlertKey(models.Model):
         constraints = [
             models.UniqueConstraint(fields=["stem", "territory_id", "alert"], name="alert_key_once"),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.stem} → {self.alert_id}"
 
 
 class AlertHit(models.Model):
@@ -195,6 +186,3 @@ class AlertHit(models.Model):
         indexes = [
             models.Index(fields=["alert"], condition=models.Q(notified_at__isnull=True), name="alert_hit_waiting")
         ]
-
-    def __str__(self) -> str:
-        return f"{self.alert_id}: {self.contribution_id}"

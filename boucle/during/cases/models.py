@@ -112,9 +112,6 @@ class Case(Addressed):
             ),
         ]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
     @property
     def state(self) -> CaseState:
         """`queries.match_state` says the same in SQL."""
@@ -163,9 +160,6 @@ class Listing(models.Model):
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["case", "situation"], name="listing_once")]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class StatusUpdate(models.Model):
     """What one source said about a case. Without a status, it is a note or an unanswered try."""
@@ -188,6 +182,3 @@ class StatusUpdate(models.Model):
 
     class Meta:
         ordering = ["at", "id"]
-
-    def __str__(self) -> str:
-        return str(self.pk)

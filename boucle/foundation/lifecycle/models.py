@@ -205,9 +205,6 @@ class Delivery(models.Model):
         constraints = [models.UniqueConstraint(fields=["transition", "job"], name="delivery_once")]
         indexes = [models.Index(fields=["next_at", "id"], name="delivery_next")]
 
-    def __str__(self) -> str:
-        return f"{self.job} {self.transition_id}"
-
 
 class Revision(models.Model):
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="revisions")
@@ -225,9 +222,6 @@ class Revision(models.Model):
                 fields=["contribution"], condition=models.Q(is_waiting=True), name="revision_one_waiting"
             ),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.contribution_id}.{self.number}"
 
 
 class KindQuerySet(models.QuerySet[KindRow]):
@@ -279,9 +273,6 @@ class Contact(Addressed):
             models.Index(fields=["street", "email", "phone"], name="contact_details"),  # finds repeated requests
         ]
 
-    def __str__(self) -> str:
-        return f"{self.purpose} {self.pk}"
-
 
 class ContactReading(models.Model):
     """An access log entry: a member saw a contact's personal data."""
@@ -292,9 +283,6 @@ class ContactReading(models.Model):
 
     class Meta:
         ordering = ["-at", "-id"]
-
-    def __str__(self) -> str:
-        return f"{self.contact_id} {self.at:%Y-%m-%d}"
 
 
 class Link(models.Model):
@@ -314,6 +302,3 @@ class Link(models.Model):
                 violation_error_message=_("A link joins two different contributions."),
             ),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.source_id} {self.type} {self.target_id}"

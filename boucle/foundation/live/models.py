@@ -25,6 +25,3 @@ class Event(models.Model):
     class Meta:
         ordering = ["channel", "number"]
         constraints = [models.UniqueConstraint(fields=["channel", "number"], name="event_number_once")]
-
-    def __str__(self) -> str:
-        return f"{self.channel_id}.{self.number}"

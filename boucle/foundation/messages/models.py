@@ -70,9 +70,6 @@ class OutgoingEmail(models.Model):
             models.Index(fields=["error_type"], condition=~models.Q(error_type=""), name="letter_trouble"),
         ]
 
-    def __str__(self) -> str:
-        return f"{self.template} {self.pk}"
-
     @property
     def delivery_state(self) -> DeliveryState:
         """The status shown to staff.

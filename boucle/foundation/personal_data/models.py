@@ -37,9 +37,6 @@ class PendingErasure(models.Model):
     class Meta:
         ordering = ["id"]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class Suppression(models.Model):
     """A keyed hash of somebody who unsubscribed or was erased, so that an import does not add them again."""
@@ -49,9 +46,6 @@ class Suppression(models.Model):
 
     class Meta:
         db_table = "watch_unsubscription"  # its released name
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
 
 class Ending(models.Model):

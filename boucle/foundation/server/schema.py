@@ -1,7 +1,6 @@
 """Bring a database to the current schema: by a prebuilt script if it is an empty SQLite file, else by migrations."""
 
 import re
-import sqlite3
 from collections.abc import Collection, Iterator
 from contextlib import ExitStack, contextmanager, nullcontext
 from pathlib import Path
@@ -20,7 +19,6 @@ from boucle.foundation.core import django_internals, progress
 
 # Output of the SQLite migrations, which take most of a minute. Regenerate with `python -m tests.tables`.
 SCHEMA_SCRIPT = Path(__file__).resolve().parent / "data" / "tables.sql"
-RECORD_MIGRATION_SQL = "INSERT INTO django_migrations (app, name, applied) VALUES ('{}', '{}', CURRENT_TIMESTAMP)"
 Migration = tuple[str, str]  # (app label, name)
 
 
@@ -182,21 +180,3 @@ def check_foreign_keys() -> None:
         with connection.cursor() as cursor:
             cursor.execute("SET CONSTRAINTS ALL IMMEDIATE")
             cursor.execute("SET CONSTRAINTS ALL DEFERRED")
-
-
-def build_schema_script(database: sqlite3.Connection) -> str:
-    """Return SQL that recreates this database's schema and its record of applied migrations, without data."""
-    applied = database.execute("SELECT app, name FROM django_migrations ORDER BY id").fetchall()
-    return "".join(
-        f"{line};\n" for line in (*list_definitions(database), *(RECORD_MIGRATION_SQL.format(*row) for row in applied))
-    )
-
-
-def list_definitions(database: sqlite3.Connection) -> list[str]:
-    definitions = database.execute(
-        "SELECT name, sql FROM sqlite_master WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite_%'"
-        " ORDER BY type <> 'table', rowid"
-    ).fetchall()
-    virtual = tuple(f"{name}_" for name, sql in definitions if sql.startswith("CREATE VIRTUAL"))
-    # Virtual tables create their own shadow tables.
-    return [sql for name, sql in definitions if not (sql.startswith("CREATE TABLE") and name.startswith(virtual))]

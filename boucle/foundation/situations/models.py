@@ -188,6 +188,3 @@ class ArchiveRow(models.Model):
                 violation_error_message=_("This listing is already in the archive of this situation."),
             )
         ]
-
-    def __str__(self) -> str:
-        return str(self.uid)

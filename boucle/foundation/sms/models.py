@@ -47,9 +47,6 @@ class OutgoingSms(models.Model):
             models.Index(fields=["batch", "number"], condition=Q(status="failed"), name="sms_failed"),
         ]
 
-    def __str__(self) -> str:
-        return f"{self.batch} {self.pk}"
-
     @property
     def needs_call(self) -> bool:
         """Return whether staff should phone the recipient.
@@ -73,9 +70,6 @@ class IncomingSms(models.Model):
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["gateway_id"], condition=~Q(gateway_id=""), name="sms_in_once")]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class OptOut(models.Model):
     """A number that replied STOP. It is kept until the person replies START or signs up again."""
@@ -85,9 +79,6 @@ class OptOut(models.Model):
 
     class Meta:
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
 
 class GatewayState(models.Model):

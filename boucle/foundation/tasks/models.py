@@ -109,9 +109,6 @@ class Entrusted(models.Model):
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["task", "contact"], name="task_entrusted_once")]
 
-    def __str__(self) -> str:
-        return f"{self.task_id} {self.contact_id}"
-
 
 class Step(models.Model):
     """An entry in a task's history. `source` and `target` are its status before and after."""
@@ -137,9 +134,6 @@ class Step(models.Model):
                 violation_error_message=_("A task is to do, under way, done or dropped."),
             ),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.task_id}.{self.number} {self.target}"
 
 
 class EvidenceFile(models.Model):

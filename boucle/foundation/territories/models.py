@@ -90,9 +90,6 @@ class Logo(models.Model):
     territory = models.OneToOneField(Territory, models.CASCADE, primary_key=True, related_name="+")
     image = models.BinaryField()  # WebP
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class Profile(models.Model):
     """How a territory signs its pages and messages. A blank column takes the site's value."""
@@ -107,9 +104,6 @@ class Profile(models.Model):
     email_name = models.CharField(max_length=60, blank=True)
     reply_to = models.EmailField(blank=True)
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class Departure(models.Model):
     """A commune that has left its group's site. The row goes if the commune grants the group any access again."""
@@ -123,9 +117,6 @@ class Departure(models.Model):
     erase_on = models.DateField()
     erasure_started_at = models.DateTimeField(null=True, blank=True)
     erased_at = models.DateTimeField(null=True, blank=True)
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
 
 class WithinQuerySet(models.QuerySet["Within"]):
@@ -145,9 +136,6 @@ class Within(models.Model):
     class Meta:
         constraints = [models.UniqueConstraint(fields=["inside", "outside"], name="within_once")]
         indexes = [models.Index(fields=["outside", "inside"], name="within_outside")]
-
-    def __str__(self) -> str:
-        return f"{self.inside_id} ⊂ {self.outside_id}"
 
 
 class PostalName(models.Model):
@@ -248,9 +236,6 @@ class StreetWordUse(models.Model):
 
     class Meta:
         indexes = [models.Index(fields=["word", "territory", "street"], name="street_word_use")]
-
-    def __str__(self) -> str:
-        return f"{self.word_id} ∈ {self.street_id}"
 
 
 class DatasetLoad(models.Model):

@@ -162,8 +162,8 @@ def test_reimporting_the_same_files_changes_nothing(made: Inventory) -> None:
     services, needs = SERVICES + "b,Courant,feeder,200,,,,\n", "service,supplier,autonomy\na,b,0:30\n"
     first = files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, services, needs))
     again = files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, services, needs))
-    assert (first.new_services, first.new_needs) == (2, 1)
-    assert (again.new_services, again.changed_services, again.new_needs, again.changed_needs) == (0, 0, 0, 0)
+    assert (len(first.created["services"]), len(first.created["needs"])) == (2, 1)
+    assert again == files_actions.Imported()
     source = Provenance.objects.get(service__code="a", figure="people")
     assert (source.source, source.confidence, source.dated_on) == ("visite", "measured", date(2026, 10, 6))
 

@@ -35,7 +35,8 @@ def read(made: Inventory, text: str) -> ParsedFiles:
 
 
 def import_schedule(made: Inventory, text: str) -> int:
-    return files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, text)).new_cuts
+    imported = files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, text))
+    return len(imported.created["cuts"])
 
 
 def cuts(made: Inventory) -> list[tuple[object, ...]]:
@@ -107,7 +108,7 @@ def test_cuts_may_name_services_of_the_same_import(made: Inventory) -> None:
     )
     found = parser.parse_files(made, services, None, "deux.csv", rows)
     taken = files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=found)
-    assert (taken.new_services, taken.new_cuts, found.problems) == (1, 2, [])
+    assert (len(taken.created["services"]), len(taken.created["cuts"]), found.problems) == (1, 2, [])
 
 
 def test_a_file_without_hours_is_rejected_with_one_message() -> None:

@@ -30,7 +30,7 @@ def test_a_database_made_by_the_script_gives_the_same_script(tmp_path: Path) -> 
     script = schema.SCHEMA_SCRIPT.read_text(encoding="utf-8")
     with closing(sqlite3.connect(tmp_path / "new.sqlite3")) as new:
         new.executescript(f"BEGIN; {script} COMMIT;")
-        assert schema.build_schema_script(new) == script
+        assert tables.build_schema_script(new) == script
 
 
 @pytest.mark.django_db(transaction=True)

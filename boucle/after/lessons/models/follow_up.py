@@ -63,9 +63,6 @@ class Decision(models.Model):
             ),
         ]
 
-    def __str__(self) -> str:
-        return f"{self.lesson_id} {self.verdict}"
-
 
 class Change(models.Model):
     lesson = models.ForeignKey(Lesson, models.CASCADE, related_name="changes")
@@ -108,9 +105,6 @@ class Change(models.Model):
             ),
         ]
 
-    def __str__(self) -> str:
-        return f"{self.lesson_id} {self.target}"
-
 
 class Check(models.Model):
     lesson = models.ForeignKey(Lesson, models.CASCADE, related_name="checks")
@@ -145,6 +139,3 @@ class Check(models.Model):
                 violation_error_message=_("An indicator needs a name, a value before and a value after."),
             ),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.lesson_id} {self.method}"

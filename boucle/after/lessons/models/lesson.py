@@ -110,6 +110,3 @@ class Move(models.Model):
                 violation_error_message=_("Enter the reason for rejection: it will be public."),
             ),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.lesson_id}.{self.number} {self.target}"

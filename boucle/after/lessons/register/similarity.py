@@ -65,5 +65,6 @@ def _score_similarity(lesson: Lesson, stems: frozenset[str], other: Lesson) -> S
     score += TAG_BONUS * (
         lesson.contribution.theme_id is not None and lesson.contribution.theme_id == other.contribution.theme_id
     )
-    score += TAG_BONUS * (bool(lesson.loop) and lesson.loop == other.loop) * bool(score)
+    if score and lesson.loop and lesson.loop == other.loop:
+        score += TAG_BONUS
     return SimilarLesson(other, min(1.0, score))

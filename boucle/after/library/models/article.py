@@ -112,9 +112,6 @@ class Subject(models.Model):
         ordering = ["sheet", "theme"]
         constraints = [models.UniqueConstraint(fields=["sheet", "theme"], name="sheet_subject_once")]
 
-    def __str__(self) -> str:
-        return f"{self.sheet_id} {self.theme_id}"
-
 
 class Picture(models.Model):
     """An article's image, identified by its hash (`key`).

@@ -22,9 +22,6 @@ class Enquiry(models.Model):
     class Meta:
         ordering = [models.F("is_passed_on").asc(nulls_first=True), "-id"]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
     @property
     def path(self) -> str:
         return reverse("library:enquiry", args=[self.pk])

@@ -62,9 +62,6 @@ class Entry(models.Model):
             )
         ]
 
-    def __str__(self) -> str:
-        return f"{self.notebook_id}.{self.position}"
-
     @property
     def age_labels(self) -> list[str]:
         return [str(age.label) for age in AgeRange if age in self.ages]

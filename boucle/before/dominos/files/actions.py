@@ -27,28 +27,24 @@ UNDONE: dict[str, type[Model]] = {"services": Service, "needs": Dependency, "cut
 
 
 @dataclass
-class ImportCounts:
-    new_services: int = 0
-    changed_services: int = 0
-    new_needs: int = 0
-    changed_needs: int = 0
-    new_cuts: int = 0
-    created: dict[str, list[int]] = field(default_factory=lambda: defaultdict(list), compare=False)  # ids by kind
+class Imported:
+    created: dict[str, list[int]] = field(default_factory=lambda: defaultdict(list))  # ids by kind
+    has_changed_rows: bool = False
 
 
 @transaction.atomic
-def import_files(*, inventory: Inventory, user: User, parsed: ParsedFiles) -> ImportCounts:
+def import_files(*, inventory: Inventory, user: User, parsed: ParsedFiles) -> Imported:
     """Save the parsed rows; importing the same files again changes nothing."""
     rules.check_manage(inventory, user)
-    counts = ImportCounts()
-    _import_services(parsed, user, counts)
-    _import_dependencies(inventory, parsed, user, counts)
-    _import_cuts(inventory, parsed, user, counts)
+    imported = Imported()
+    _import_services(parsed, user, imported)
+    _import_dependencies(inventory, parsed, user, imported)
+    _import_cuts(inventory, parsed, user, imported)
     for name, model in UNDONE.items():
-        imports_actions.record_additions(model, counts.created.get(name, []))
-    if any(vars(counts).values()):
+        imports_actions.record_additions(model, imported.created.get(name, []))
+    if imported.created or imported.has_changed_rows:
         bump_revision(inventory)
-    return counts
+    return imported
 
 
 @transaction.atomic
@@ -81,16 +77,15 @@ def _select_unused(inventory: Inventory) -> QuerySet[Service]:
     return services
 
 
-def _import_services(parsed: ParsedFiles, user: User, counts: ImportCounts) -> None:
+def _import_services(parsed: ParsedFiles, user: User, imported: Imported) -> None:
     new = [service for service in parsed.services if service.pk is None]
     changed = [service for service in parsed.services if service.pk is not None and service.code in parsed.former]
     imports_actions.confirm(Service, [service.pk for service in parsed.services if service.pk])
     Service.objects.bulk_create(new, batch_size=BATCH_SIZE)
     Service.objects.bulk_update(changed, SERVICE_FIELDS, batch_size=BATCH_SIZE)
-    counts.new_services = len(new)
-    counts.changed_services = len(changed)
+    imported.has_changed_rows |= bool(changed)
     for service in new:
-        counts.created["services"].append(service.pk)
+        imported.created["services"].append(service.pk)
     for service in [*new, *changed]:
         record_provenance(
             service,
@@ -100,7 +95,7 @@ def _import_services(parsed: ParsedFiles, user: User, counts: ImportCounts) -> N
         )
 
 
-def _import_dependencies(inventory: Inventory, parsed: ParsedFiles, user: User, counts: ImportCounts) -> None:
+def _import_dependencies(inventory: Inventory, parsed: ParsedFiles, user: User, imported: Imported) -> None:
     ids = dict(inventory.services.values_list("code", "pk"))
     existing = {
         _get_dependency_key(dependency): dependency
@@ -126,16 +121,15 @@ def _import_dependencies(inventory: Inventory, parsed: ParsedFiles, user: User, 
     Dependency.objects.bulk_update(
         [dependency for dependency, _source, _previous in changed], DEPENDENCY_FIELDS, batch_size=BATCH_SIZE
     )
-    counts.new_needs = len(new)
-    counts.changed_needs = len(changed)
+    imported.has_changed_rows |= bool(changed)
     for dependency, source in new:
-        counts.created["needs"].append(dependency.pk)
+        imported.created["needs"].append(dependency.pk)
         record_provenance(dependency, None, source, user)
     for dependency, source, previous in changed:
         record_provenance(dependency, previous, source, user)
 
 
-def _import_cuts(inventory: Inventory, parsed: ParsedFiles, user: User, counts: ImportCounts) -> None:
+def _import_cuts(inventory: Inventory, parsed: ParsedFiles, user: User, imported: Imported) -> None:
     ids = dict(inventory.services.values_list("code", "pk"))
     for new_schedule in parsed.schedules:
         named = (
@@ -155,11 +149,10 @@ def _import_cuts(inventory: Inventory, parsed: ParsedFiles, user: User, counts: 
              for cut in new),
             batch_size=BATCH_SIZE,
         )  # fmt: skip
-        counts.new_cuts += len(new)
         for each in cuts:
-            counts.created["cuts"].append(each.pk)
+            imported.created["cuts"].append(each.pk)
         if cuts and not new_schedule.pk:
-            counts.created["schedules"].append(schedule.pk)
+            imported.created["schedules"].append(schedule.pk)
 
 
 def _get_dependency_key(dependency: Dependency) -> tuple[Any, ...]:

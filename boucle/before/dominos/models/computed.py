@@ -46,9 +46,6 @@ class Computed(models.Model):
             ),
         ]
 
-    def __str__(self) -> str:
-        return f"{self.schedule_id} {self.revision} {self.stage}"
-
 
 class Attachment(models.Model):
     """A link from a plan section to a schedule. The section shows the schedule's current results."""
@@ -66,6 +63,3 @@ class Attachment(models.Model):
                 violation_error_message=_("This section shows this run already."),
             )
         ]
-
-    def __str__(self) -> str:
-        return f"{self.schedule_id} → {self.section_id}"

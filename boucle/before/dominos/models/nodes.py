@@ -174,6 +174,3 @@ class Dependency(models.Model):
                 violation_error_message=_("A gate must be from the list and needs at least one supplier."),
             ),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.service_id} ← {self.supplier_id}"

@@ -22,6 +22,3 @@ class PowerCut(models.Model):
 
     class Meta:
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return str(self.plan_id)

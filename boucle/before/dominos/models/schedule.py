@@ -58,6 +58,3 @@ class Cut(models.Model):
                 violation_error_message=_("A cut ends after it begins."),
             ),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.tranche or self.service_id} {self.start}–{self.end}"

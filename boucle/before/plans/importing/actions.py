@@ -108,7 +108,8 @@ class _PlanBuilder:
         for measure in chapter.measures:
             sections_actions.add_measure(section=section, user=self.user, **measure)
         self.add_exported_entries(section, chapter.entries)
-        self.result.incomplete += [title] * chapter.is_incomplete
+        if chapter.is_incomplete:
+            self.result.incomplete.append(title)
         return section
 
     def add_exported_entries(self, section: Section, rows: Sequence[dict[str, Any]]) -> None:

@@ -14,6 +14,3 @@ class Interview(models.Model):
 
     class Meta:
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return str(self.territory_id)

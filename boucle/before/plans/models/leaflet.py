@@ -17,6 +17,3 @@ class Leaflet(models.Model):
 
     class Meta:
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return str(self.town_id)

@@ -113,9 +113,6 @@ class AdoptedCopy(models.Model):
     class Meta:
         ordering = ["id"]
 
-    def __str__(self) -> str:
-        return str(self.milestone_id)
-
 
 class Reminder(models.Model):
     """A reminder already sent for a legal deadline or an exercise, stored to avoid sending it twice."""
@@ -162,6 +159,3 @@ class Reminder(models.Model):
                 name="exercise_reminder_once",
             ),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.plan_id} {self.clock or self.section_id or self.exercise_id} {self.due_on} {self.stage}"

@@ -98,9 +98,6 @@ class Played(models.Model):
         ordering = ["at", "id"]
         constraints = [models.UniqueConstraint(fields=["activation", "inject"], name="inject_played_once")]
 
-    def __str__(self) -> str:
-        return f"{self.inject_id} {self.at:%H:%M}"
-
 
 class Debrief(models.Model):
     """The review held after an activation, following the WHO's after action review (2019)."""
@@ -126,6 +123,3 @@ class Debrief(models.Model):
                 violation_error_message=_("Describe what was expected and what happened."),
             )
         ]
-
-    def __str__(self) -> str:
-        return f"{self.activation_id} {self.held_on}"

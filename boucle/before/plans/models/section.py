@@ -135,9 +135,6 @@ class StaffText(models.Model):
         ordering = ["section", "-number"]
         constraints = [models.UniqueConstraint(fields=["section", "number"], name="staff_text_once")]
 
-    def __str__(self) -> str:
-        return f"{self.section_id}.{self.number}"
-
 
 class Measure(models.Model):
     """An action that a role must take in a crisis. Unless it is a standing duty, it becomes a task on activation."""

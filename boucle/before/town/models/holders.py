@@ -30,9 +30,6 @@ class Holder(models.Model):
     class Meta:
         ordering = ["id"]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class Register(models.Model):
     """One row for each town that has records. Writers lock it."""
@@ -44,6 +41,3 @@ class Register(models.Model):
 
     class Meta:
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return str(self.town_id)

@@ -162,9 +162,6 @@ class PersonPhoneKey(models.Model):
         db_table = "plans_personphonekey"
         ordering = ["pk"]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class Means(Record, Addressed):
     """A resource that the town can use in a crisis, such as a generator or a bus."""

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from boucle.during.cases import events, queries
 from boucle.during.cases.actions import sharing, status
 from boucle.during.cases.engine import lookalikes
+from boucle.during.cases.engine.loans import MAX_PHONES, Loan
 from boucle.during.cases.enums import CaseKind, Instruction
 from boucle.during.cases.models import DOOR_FIELDS, Case, Listing
 from boucle.foundation.core.actions import bulk_update
@@ -20,13 +21,10 @@ from boucle.foundation.territories.addresses import stored
 from boucle.foundation.territories.addresses.values import NO_ADDRESS
 
 MAX_SIFTED = 200  # with more new cases, nearly every listed one resembles one of them
-# The words of `Case.lent`.
-ORDER, ALREADY_ORDERED, ADDRESS, FRAGILE, PHONE = "order", "ordered", "address", "fragile", "phone"
 KIND_PRECEDENCE = (CaseKind.SITE, CaseKind.PERSON, CaseKind.HOUSEHOLD)  # for the row that stands for a group
 ORDER_PRECEDENCE = ("", Instruction.RETURN, Instruction.CHECK, Instruction.LEAVE)
 ORDER_FIELDS = ("zone_id", "instruction", "is_unlocated", *DOOR_FIELDS)
 BORROWED = ("zone", *ORDER_FIELDS, "phones", "address", *stored.COLUMNS, "is_fragile")
-MAX_LENT_PHONES = 20
 HEADS = ("evacuated", "headcount")
 
 
@@ -139,29 +137,31 @@ def absorb(kept: Case, merged: Case) -> None:
     Listing.objects.filter(case=kept, situation__in=ordered).update(is_ordered=True)
     Case.objects.filter(queries.match_group(merged)).update(merged_into=kept, similar_to=None)
     Case.objects.filter(similar_to=merged).update(similar_to=kept)
-    merged.lent = " ".join(_borrow(kept, merged))
+    merged.lent = _borrow(kept, merged).serialize()
     kept.distinct_ids = sorted({*(kept.distinct_ids or ()), *(merged.distinct_ids or ())} - {kept.pk}) or None
     bulk_update([merged], ["lent"])
     bulk_update([kept], [*BORROWED, "distinct_ids"])
 
 
-def _borrow(kept: Case, merged: Case) -> Iterator[str]:
-    """Complete the row that stands for a case with what the other knows, and name each thing taken."""
+def _borrow(kept: Case, merged: Case) -> Loan:
+    """Complete the row that stands for a case with what the other knows."""
+    loan = Loan()
     if ORDER_PRECEDENCE.index(merged.instruction) > ORDER_PRECEDENCE.index(kept.instruction):
         copy_order(merged, kept)
-        yield ORDER
+        loan.gave_order = True
     elif kept.instruction:
-        yield ALREADY_ORDERED
+        loan.found_order = True
     if merged.address and not kept.address:
         kept.location = merged.location
-        yield ADDRESS
+        loan.gave_address = True
     if merged.is_fragile and not kept.is_fragile:
         kept.is_fragile = True
-        yield FRAGILE
-    for at, number in enumerate(merged.phones.splitlines()[:MAX_LENT_PHONES]):
+        loan.gave_fragility = True
+    for at, number in enumerate(merged.phones.splitlines()[:MAX_PHONES]):
         if number not in kept.phones.splitlines():
             kept.phones = f"{kept.phones}\n{number}".strip()
-            yield f"{PHONE}{at}"
+            loan.phone_positions.append(at)
+    return loan
 
 
 def copy_order(source: Case, target: Case) -> None:
@@ -171,14 +171,15 @@ def copy_order(source: Case, target: Case) -> None:
 
 def _give_back(kept: Case, merged: Case) -> None:
     """A row that is unlinked stays under the order that came while it was linked: only a member takes it off."""
-    lent = merged.lent.split()
-    if kept.instruction and ALREADY_ORDERED not in lent:
+    loan = Loan.parse(merged.lent)
+    if kept.instruction and not loan.found_order:
         copy_order(kept, merged)
-    if ORDER in lent:
+    if loan.gave_order:
         copy_order(Case(), kept)
-    if ADDRESS in lent:
+    if loan.gave_address:
         kept.location = NO_ADDRESS
-    kept.is_fragile = kept.is_fragile and FRAGILE not in lent
+    if loan.gave_fragility:
+        kept.is_fragile = False
     kept.phones = _omit_lent_phones(kept, merged)
     merged.merged_into_id = None
     merged.lent = ""
@@ -192,8 +193,8 @@ def withdraw_phones(row: Case) -> None:
 
 
 def _omit_lent_phones(kept: Case, merged: Case) -> str:
-    lent = merged.lent.split()
-    numbers = {number for at, number in enumerate(merged.phones.splitlines()) if f"{PHONE}{at}" in lent}
+    loan = Loan.parse(merged.lent)
+    numbers = {number for at, number in enumerate(merged.phones.splitlines()) if at in loan.phone_positions}
     return "\n".join(number for number in kept.phones.splitlines() if number not in numbers)
 
 

@@ -64,7 +64,8 @@ def _add_part(root: Case, name: str, size: int, form_key: UUID) -> Case:
     part.save()
     for listed in root.listings.select_related("situation"):
         sharing.share(situation=listed.situation, case_ids=[part.pk])
-        sharing.mark_ordered(situation=listed.situation, case_ids=[part.pk] * listed.is_ordered)
+        if listed.is_ordered:
+            sharing.mark_ordered(situation=listed.situation, case_ids=[part.pk])
     return part
 
 

@@ -44,7 +44,8 @@ class Index:
         self.by_token: dict[str, list[Entry]] = defaultdict(list)
         self.sites: list[Entry] = []
         for entry in entries:
-            self.sites += [entry] * entry.is_site
+            if entry.is_site:
+                self.sites.append(entry)
             for token in entry.tokens:
                 self.by_token[token].append(entry)
 

@@ -246,22 +246,14 @@ def is_widening(alert: PublicAlert) -> bool:
 
 
 def find_order(alert: PublicAlert) -> Zone | None:
-    """Return the order in force that an alert announces. An earlier release's alert is matched by its area."""
-    orders = alert.room.zones.filter(ended_at=None)
-    if alert.zone_id:
-        return orders.filter(pk=alert.zone_id).first()
-    evacuations = orders.filter(kind=ZoneKind.EVACUATED) if is_evacuation(alert) else ()
-    return next((zone for zone in evacuations if has_area_of(alert, zone)), None)
+    """Return the order in force that an alert announces."""
+    return alert.room.zones.filter(pk=alert.zone_id, ended_at=None).first() if alert.zone_id else None
 
 
 def list_order_alerts(zone: Zone) -> list[PublicAlert]:
     """Return the latest version of each alert that announces an order, even an expired one."""
-    latest = zone.room.alerts.filter(~Exists(SENT_SUCCESSORS), Q(zone=zone) | Q(zone=None), sent_at__isnull=False)
-    return [
-        each
-        for each in latest.exclude(type=CapMessageType.CANCEL)
-        if each.zone_id or (zone.is_evacuation and is_evacuation(each) and has_area_of(each, zone))
-    ]
+    latest = zone.room.alerts.filter(~Exists(SENT_SUCCESSORS), zone=zone, sent_at__isnull=False)
+    return list(latest.exclude(type=CapMessageType.CANCEL))
 
 
 def find_order_alert(zone: Zone) -> PublicAlert | None:

@@ -110,9 +110,6 @@ class Strike(models.Model):
             )
         ]
 
-    def __str__(self) -> str:
-        return str(self.entry_id)
-
 
 class Tick(models.Model):
     """A role's acknowledgement that it has read an entry or done what it asks."""
@@ -125,9 +122,6 @@ class Tick(models.Model):
     class Meta:
         ordering = ["at"]
         constraints = [models.UniqueConstraint(fields=["entry", "role"], name="tick_once")]
-
-    def __str__(self) -> str:
-        return f"{self.entry_id} {self.role}"
 
 
 class LogFile(models.Model):

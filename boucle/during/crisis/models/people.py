@@ -17,9 +17,6 @@ class Declaration(models.Model):
     status = models.CharField(max_length=9, choices=CaseStatus.choices)
     size = models.PositiveIntegerField()  # 0: not known
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class CaseAccess(models.Model):
     """An access log entry, written when names from the list of people are shown."""
@@ -32,6 +29,3 @@ class CaseAccess(models.Model):
 
     class Meta:
         ordering = ["-id"]
-
-    def __str__(self) -> str:
-        return str(self.pk)

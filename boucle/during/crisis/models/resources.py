@@ -47,6 +47,3 @@ class Commitment(models.Model):
     class Meta:
         ordering = ["id"]
         indexes = [models.Index(fields=["resource"], condition=Q(released_at=None), name="commitment_current")]
-
-    def __str__(self) -> str:
-        return f"{self.quantity} × {self.resource_id}"

@@ -25,9 +25,6 @@ class Room(models.Model):
     class Meta:
         ordering = ["-pk"]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
     @property
     def channel(self) -> str:
         return f"watch:{self.pk}"  # pages left open during an upgrade still listen to this name

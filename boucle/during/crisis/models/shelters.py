@@ -88,9 +88,6 @@ class Household(Addressed):
         ordering = ["-id"]
         indexes = [models.Index(fields=["shelter", "left_at"], name="household_present")]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class RegisterAccess(models.Model):
     """An access log entry, written whenever names from a shelter's register are shown."""
@@ -104,6 +101,3 @@ class RegisterAccess(models.Model):
 
     class Meta:
         ordering = ["-id"]
-
-    def __str__(self) -> str:
-        return str(self.pk)

@@ -188,9 +188,6 @@ class Reply(models.Model):
     class Meta:
         ordering = ["id"]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
     @property
     def delivery_state(self) -> DeliveryState:
         return get_delivery_state(self.sms)
@@ -227,9 +224,6 @@ class Check(models.Model):
     class Meta:
         ordering = ["id"]
 
-    def __str__(self) -> str:
-        return f"{self.signal_id} {self.target}"
-
 
 class Observation(models.Model):
     """A resident's report to the crisis room. It is never public."""
@@ -241,9 +235,6 @@ class Observation(models.Model):
 
     class Meta:
         ordering = ["-pk"]
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
 
 class Notice(models.Model):
@@ -269,9 +260,6 @@ class Notice(models.Model):
                 violation_error_message=_("Enter the rumour to deny."),
             )
         ]
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
     @cached_property
     def is_disputed(self) -> bool:

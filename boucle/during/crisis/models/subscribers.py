@@ -47,18 +47,12 @@ class AlertSubscriber(Addressed):
             )
         ]
 
-    def __str__(self) -> str:
-        return f"{self.channel} {self.pk}"
-
 
 class ReplacedSubscriber(models.Model):
     """The id of a subscription that was merged into another, so that the links already sent keep working."""
 
     id = models.BigIntegerField(primary_key=True)
     subscriber = models.ForeignKey(AlertSubscriber, models.CASCADE, related_name="replaced")
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
 
 class AlertDispatch(models.Model):
@@ -76,9 +70,6 @@ class AlertDispatch(models.Model):
     class Meta:
         ordering = ["pk"]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class AlertPush(models.Model):
     alert = models.ForeignKey(PublicAlert, models.CASCADE, related_name="pushes")
@@ -90,9 +81,6 @@ class AlertPush(models.Model):
     class Meta:
         ordering = ["id"]
         indexes = [models.Index(fields=["next_at"], condition=Q(next_at__isnull=False), name="alert_push_next")]
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
 
 class AlertCall(models.Model):
@@ -107,6 +95,3 @@ class AlertCall(models.Model):
     class Meta:
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["alert", "subscriber"], name="alert_call_once")]
-
-    def __str__(self) -> str:
-        return str(self.pk)

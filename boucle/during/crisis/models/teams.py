@@ -39,6 +39,3 @@ class TeamMember(models.Model):
 
     class Meta:
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return str(self.pk)

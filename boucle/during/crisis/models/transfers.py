@@ -46,9 +46,6 @@ class Transfer(models.Model):
         ]
         indexes = [models.Index(fields=["room"], condition=Q(ended_at=None), name="transfer_waiting")]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
     @property
     def item(self) -> Item:
         item = self.signal or self.need or self.party

@@ -36,7 +36,7 @@ class Event:
 
 
 def list_events(case: Case) -> list[Event]:
-    """Two crises of an earlier release each have the same update, which is shown once."""
+    """Rows that two crises made from one record may each hold the same update, which is shown once."""
     updates = queries.select_history(case).exclude(is_notified=False)
     if case.zone and case.is_lifted:  # the orders are events of their own, and say nothing of the people
         updates = updates.exclude(status=CaseStatus.TO_WARN, source=StatusSource.ORDER, seen_at=None)

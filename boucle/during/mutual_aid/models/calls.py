@@ -33,9 +33,6 @@ class RegisteredPerson(models.Model):
     class Meta:
         ordering = ["pk"]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
     @property
     def expires_on(self) -> date:
         return self.confirmed_on + REGISTER_RETENTION
@@ -49,9 +46,6 @@ class RegisterPhoneKey(models.Model):
 
     class Meta:
         ordering = ["pk"]
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
 
 class RegisterAccess(models.Model):
@@ -132,9 +126,6 @@ class Callee(models.Model):
         ]
         indexes = [models.Index(fields=["campaign", "outcome", "due_at"], name="callee_due")]
 
-    def __str__(self) -> str:
-        return f"{self.campaign_id} {self.pk}"
-
     @property
     def is_safe(self) -> bool:
         return self.outcome in SAFE_OUTCOMES
@@ -176,6 +167,3 @@ class CallAttempt(models.Model):
 
     class Meta:
         ordering = ["pk"]
-
-    def __str__(self) -> str:
-        return f"{self.callee_id} {self.outcome}"

@@ -61,6 +61,3 @@ class CircleNote(models.Model):
 
     class Meta:
         ordering = ["pk"]
-
-    def __str__(self) -> str:
-        return f"{self.circle_id} {self.at:%Y-%m-%d}"

@@ -122,9 +122,6 @@ class Need(models.Model):
             models.Index(fields=["case"], condition=Q(case__isnull=False), name="need_case"),
         ]
 
-    def __str__(self) -> str:
-        return f"{self.pk} {self.stage}"
-
     @property
     def is_open(self) -> bool:
         return self.stage in OPEN_STAGES and self.contribution.state != State.WITHDRAWN
@@ -235,9 +232,6 @@ class Offer(models.Model):
             ),
         ]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class SuspendedContact(models.Model):
     """A keyed hash of a suspended volunteer's email or phone.
@@ -247,9 +241,6 @@ class SuspendedContact(models.Model):
 
     digest = models.CharField(max_length=64, unique=True)
     created_at = models.DateTimeField()
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
 
 class MatchQuerySet(models.QuerySet["Match"]):
@@ -310,9 +301,6 @@ class Match(models.Model):
                 violation_error_message=_("A volunteer has just been asked for this request."),
             ),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.need_id} {self.offer_id}"
 
     @property
     def is_paused(self) -> bool:
@@ -380,9 +368,6 @@ class Note(models.Model):
     class Meta:
         ordering = ["id"]
 
-    def __str__(self) -> str:
-        return f"{self.match_id} {self.at:%Y-%m-%d}"
-
 
 class HelpRules(models.Model):
     """A territory's rules for mutual aid.
@@ -402,6 +387,3 @@ class HelpRules(models.Model):
         choices=TrustLevel.choices, default=REQUIRED_TRUST[Sensitivity.MEDICINE]
     )
     themes = models.ManyToManyField(Theme, related_name="+", blank=True)
-
-    def __str__(self) -> str:
-        return str(self.territory_id)

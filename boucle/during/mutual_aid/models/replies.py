@@ -17,6 +17,3 @@ class SmsReply(models.Model):
 
     class Meta:
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return str(self.pk)

@@ -58,9 +58,6 @@ class Subject(models.Model):
         ]
         indexes = [models.Index(fields=["theme", "side", "actor"], name="subject_theme")]
 
-    def __str__(self) -> str:
-        return f"{self.actor_id} {self.side} {self.theme_id}"
-
 
 class Keyword(models.Model):
     """An index of what actors know, seek and offer in their own words. See `engine.vocabulary`."""
@@ -73,6 +70,3 @@ class Keyword(models.Model):
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["actor", "side", "key"], name="keyword_once")]
         indexes = [models.Index(fields=["key", "side", "actor"], name="keyword_key")]
-
-    def __str__(self) -> str:
-        return f"{self.actor_id} {self.side} {self.key}"

@@ -59,9 +59,6 @@ class Tie(models.Model):
         ]
         indexes = [models.Index(fields=["expires_on"], condition=Q(answer=RequestStatus.ASKED), name="tie_expires")]
 
-    def __str__(self) -> str:
-        return f"{self.asker_id} – {self.asked_id}"
-
 
 class Meeting(models.Model):
     """An introduction request. Its message is erased when it is answered or expires."""
@@ -96,6 +93,3 @@ class Meeting(models.Model):
             ),
         ]
         indexes = [models.Index(fields=["expires_on"], condition=Q(answer=RequestStatus.ASKED), name="meeting_expires")]
-
-    def __str__(self) -> str:
-        return f"{self.asker_id} → {self.asked_id}"

@@ -38,9 +38,6 @@ class Coding(models.Model):
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["code", "answer", "coder"], name="coding_once")]
 
-    def __str__(self) -> str:
-        return f"{self.code_id} {self.answer_id}"
-
 
 class Synthesis(models.Model):
     """The facilitator's public summary of a Delphi's open answers."""
@@ -50,9 +47,6 @@ class Synthesis(models.Model):
 
     class Meta:
         ordering = ["pk"]
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
 
 class Quote(models.Model):

@@ -19,9 +19,6 @@ class Version(models.Model):
         ordering = ["number"]
         constraints = [models.UniqueConstraint(fields=["consultation", "number"], name="version_number_once")]
 
-    def __str__(self) -> str:
-        return f"{self.consultation_id}.{self.number}"
-
 
 class Remark(models.Model):
     """A participant's question, reaction or "no objection". Only a question gets an `answer`."""

@@ -120,9 +120,6 @@ class Coder(models.Model):
             )
         ]
 
-    def __str__(self) -> str:
-        return f"{self.consultation_id} {self.user_id}"
-
 
 class Group(models.Model):
     """A stakeholder group, such as farmers or elected officials, by which results are broken down."""

@@ -18,9 +18,6 @@ class Decision(models.Model):
     class Meta:
         ordering = ["-decided_at"]
 
-    def __str__(self) -> str:
-        return f"{self.consultation_id} {self.decided_at:%Y-%m-%d}"
-
 
 class Outcome(models.Model):
     decision = models.ForeignKey(Decision, models.CASCADE, related_name="outcomes")

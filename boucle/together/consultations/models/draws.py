@@ -57,9 +57,6 @@ class Draw(models.Model):
             ),
         ]
 
-    def __str__(self) -> str:
-        return f"{self.consultation_id} {self.seed}"
-
     @property
     def is_finished(self) -> bool:
         return self.finished_at is not None

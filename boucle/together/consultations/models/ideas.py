@@ -44,6 +44,3 @@ class ProjectUpdate(models.Model):
 
     class Meta:
         ordering = ["-id"]
-
-    def __str__(self) -> str:
-        return f"{self.project_id} {self.stage}"

@@ -39,9 +39,6 @@ class Panellist(models.Model):
             )
         ]
 
-    def __str__(self) -> str:
-        return f"{self.consultation_id} {self.pk}"
-
     @property
     def is_out(self) -> bool:
         """Whether the panellist is shown as having left. An anonymous consultation shows removals but not opt-outs."""
@@ -60,9 +57,6 @@ class PanelPass(models.Model):
 
     class Meta:
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return f"{self.panellist_id} {self.pk}"
 
 
 class Attendance(models.Model):
@@ -84,9 +78,6 @@ class Attendance(models.Model):
             )
         ]
 
-    def __str__(self) -> str:
-        return f"{self.panellist_id} {self.round_id}"
-
 
 class Turnout(models.Model):
     """The number of ballots that a group submitted in a round.
@@ -107,6 +98,3 @@ class Turnout(models.Model):
                 fields=["round"], condition=models.Q(group__isnull=True), name="turnout_without_group_once"
             ),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.round_id} {self.group_id} {self.sent}"

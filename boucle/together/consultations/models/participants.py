@@ -29,9 +29,6 @@ class Participant(models.Model):
         ordering = ["id"]
         indexes = [models.Index(fields=["consultation", "id"], name="voice_consultation")]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class ParticipantPass(models.Model):
     """An additional access code that leads to an existing participant."""
@@ -43,9 +40,6 @@ class ParticipantPass(models.Model):
     class Meta:
         db_table = "consultations_voicepass"
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
 
 class Ballot(models.Model):
@@ -74,9 +68,6 @@ class Ballot(models.Model):
             ),
         ]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class Answer(models.Model):
     """A participant's answer to an item.
@@ -96,9 +87,6 @@ class Answer(models.Model):
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["sheet", "item"], name="answer_once")]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
     @property
     def text(self) -> str:
         return str(self.value or "")
@@ -116,9 +104,6 @@ class ShownFeedback(models.Model):
         db_table = "consultations_shown"
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["sheet", "item"], name="shown_once")]
-
-    def __str__(self) -> str:
-        return str(self.pk)
 
 
 class Vote(models.Model):
@@ -142,6 +127,3 @@ class Vote(models.Model):
             models.Index(fields=["consultation", "id"], name="vote_consultation"),
             models.Index(fields=["participant", "item"], name="vote_voice"),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.item_id} {self.value}"

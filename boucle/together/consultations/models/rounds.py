@@ -42,9 +42,6 @@ class Round(models.Model):
             ),
         ]
 
-    def __str__(self) -> str:
-        return f"{self.consultation_id}.{self.number}"
-
     @property
     def is_open(self) -> bool:
         return self.opened_at is not None and self.closed_at is None
@@ -94,9 +91,6 @@ class ItemImage(models.Model):
     class Meta:
         ordering = ["pk"]
 
-    def __str__(self) -> str:
-        return str(self.pk)
-
 
 class PaperImport(models.Model):
     """A record of an imported spreadsheet of paper ballots. `digest` prevents importing the same ballots twice."""
@@ -114,9 +108,6 @@ class PaperImport(models.Model):
     class Meta:
         ordering = ["id"]
 
-    def __str__(self) -> str:
-        return f"{self.round_id} {self.ballots}"
-
 
 class RoundItem(models.Model):
     round = models.ForeignKey(Round, models.CASCADE, related_name="asked")
@@ -127,6 +118,3 @@ class RoundItem(models.Model):
         db_table = "consultations_asked"
         ordering = ["position", "id"]
         constraints = [models.UniqueConstraint(fields=["round", "item"], name="asked_once")]
-
-    def __str__(self) -> str:
-        return f"{self.round_id}.{self.item_id}"

@@ -82,9 +82,6 @@ class InterviewAnswer(models.Model):
         ordering = ["question_id", "id"]
         constraints = [models.UniqueConstraint(fields=["interview", "question"], name="interview_answer_once")]
 
-    def __str__(self) -> str:
-        return f"{self.interview_id} {self.question_id}"
-
 
 class Passage(models.Model):
     """A coded passage. It holds its words as well as their position, because the notes may be corrected."""

@@ -41,9 +41,6 @@ class LabMember(models.Model):
     class Meta:
         ordering = ["id"]
 
-    def __str__(self) -> str:
-        return f"{self.lab_id} {self.pk}"
-
 
 class LabSubject(models.Model):
     """A subject that a member raised. Its text is never public."""
@@ -56,9 +53,6 @@ class LabSubject(models.Model):
 
     class Meta:
         ordering = ["-id"]
-
-    def __str__(self) -> str:
-        return f"{self.member_id} {self.pk}"
 
 
 class LabActivity(models.Model):

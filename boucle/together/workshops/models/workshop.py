@@ -242,9 +242,6 @@ class Seat(models.Model):
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["breakout", "participant"], name="workshop_seat_once")]
 
-    def __str__(self) -> str:
-        return f"{self.participant_id} {self.table_id}"
-
 
 class NeedCount(models.Model):
     """The number of people with an accessibility need. Who they are is health data, so it is not stored."""
@@ -287,9 +284,6 @@ class Availability(models.Model):
             models.UniqueConstraint(fields=["date", "participant"], name="workshop_availability_once"),
             models.CheckConstraint(condition=Q(suits__in=DateAnswer.values), name="workshop_availability_known"),
         ]
-
-    def __str__(self) -> str:
-        return f"{self.date_id} {self.suits}"
 
 
 class Card(models.Model):
@@ -412,9 +406,6 @@ class Mark(models.Model):
             ),
         ]
 
-    def __str__(self) -> str:
-        return f"{self.card_id} {self.value}"
-
     @property
     def lacks_reason(self) -> bool:
         return self.value == ConsentAnswer.OBJECTION and not self.reason
@@ -434,9 +425,6 @@ class LateObjection(models.Model):
 
     class Meta:
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return f"{self.card_id} {self.participant_id}"
 
 
 class Photo(models.Model):

@@ -11,6 +11,7 @@ from boucle.during.cases import queries
 from boucle.during.cases.enums import CaseStatus, Instruction
 from boucle.during.cases.models import DOOR_FIELDS, Case
 from boucle.during.crisis import actions
+from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.models import PublicAlert, Team, Zone
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.orders.actions import occupants, roll
@@ -26,8 +27,9 @@ def store_street_keys(**kwargs: Any) -> None:
     for alert in PublicAlert.objects.filter(stretches__isnull=True):
         _read_published(alert)
         bulk_update([alert], ["streets", "stretches"])
-    for zone in Zone.objects.filter(stretches__isnull=True):
+    for zone in Zone.objects.filter(stretches__isnull=True).order_by("-pk"):  # the latest order of an area first
         _read_published(zone)
+        _link_alerts(zone)
         _save_area(zone)
 
 
@@ -62,6 +64,17 @@ def follow_cases(*, ids: Sequence[int], **kwargs: Any) -> None:
             renamed.add((former, case.street))
         bulk_update(own, DOOR_FIELDS)
         _follow_teams(situation, renamed)
+
+
+def _link_alerts(zone: Zone) -> None:
+    """Before 0.5, an alert did not refer to the evacuation that it announced: only their areas match."""
+    if not zone.is_evacuation:
+        return
+    unlinked = zone.room.alerts.filter(zone=None, sent_at__lte=zone.ended_at or clock.now())
+    for alert in filter(alerts_queries.is_evacuation, unlinked):
+        if alerts_queries.has_area_of(alert, zone):
+            alert.zone = zone
+            bulk_update([alert], ["zone"])
 
 
 def _read_published(row: Zone | PublicAlert) -> None:

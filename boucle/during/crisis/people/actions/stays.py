@@ -10,6 +10,7 @@ from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine, events, queries
 from boucle.during.cases.actions import links, listing, sharing, status
+from boucle.during.cases.engine.loans import Loan
 from boucle.during.cases.engine.standing import Stay
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
@@ -109,8 +110,7 @@ def _keep_borrowed(case: Case, draft: Case) -> None:
     """The register knows nothing of the address and phones that linked entries gave its line."""
     numbers = draft.phones.splitlines()
     for merged in case.merged.all():
-        lent = merged.lent.split()
-        if links.ADDRESS in lent and not draft.address:
+        if Loan.parse(merged.lent).gave_address and not draft.address:
             draft.location = case.location
         numbers += [each for each in merged.phones.splitlines() if each in case.phones.splitlines()]
     draft.phones = "\n".join(dict.fromkeys(numbers))
