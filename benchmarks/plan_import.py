@@ -20,7 +20,7 @@ def main() -> None:
 
     from benchmarks.room import create_room
     from boucle.before.plans.models import Section
-    from boucle.before.town.models import Person
+    from boucle.before.town.models import Role
 
     situation, client = create_room().situation, Client()
     client.force_login(situation.activated_by)
@@ -31,7 +31,7 @@ def main() -> None:
     if client.post(url, {"name": "Plan", **{f"table_{n}": "directory" for n in range(PAGES // 4)}}).status_code != 302:
         raise SystemExit("The import failed.")
     seconds = time.perf_counter() - started
-    label = f"{PAGES} pages, {Section.objects.count()} sections, {Person.objects.count():,} contacts"
+    label = f"{PAGES} pages, {Section.objects.count()} sections, {Role.objects.count():,} contacts"
     figures.report(label, seconds, "s", at_most=MAX_SECONDS)
 
 

@@ -134,15 +134,15 @@ def _seed_room(room: Any, count: int) -> Any:
 
 
 def _seed_shelters(room: Any) -> None:
-    from boucle.during.crisis.models import Household
+    from boucle.during.crisis.models import Stay
     from boucle.foundation.core import clock
 
     now, people = clock.now(), HOUSEHOLDS * HOUSEHOLD_SIZE
     for number in range(SHELTERS):
         point = {"territory": room.situation.territory, "lat": 45.7 + number / 200, "lon": 4.85}
         shelter = room.shelters.create(name=f"Gymnase {number}", occupancy=people, peak=people, opened_at=now, **point)
-        Household.objects.bulk_create(
-            Household(shelter=shelter, name=f"Foyer {each}", size=HOUSEHOLD_SIZE, arrived_at=now, form_key=uuid.uuid4())
+        Stay.objects.bulk_create(
+            Stay(shelter=shelter, name=f"Foyer {each}", size=HOUSEHOLD_SIZE, arrived_at=now, form_key=uuid.uuid4())
             for each in range(HOUSEHOLDS)
         )
 

@@ -2,9 +2,10 @@
 
 from functools import cache
 
-from django.apps import apps
 from django.db.migrations.loader import MigrationLoader
 from django.db.models import Model
+
+from boucle.foundation.core import stored_labels
 
 CURRENT_NAMES = {
     "library.Sheet": "library.Article",
@@ -19,7 +20,7 @@ class FormerApps:
 
     def get_model(self, app_label: str, model_name: str) -> type[Model]:
         name = f"{app_label}.{model_name}"
-        return apps.get_model(CURRENT_NAMES.get(name, name))
+        return stored_labels.get_model(CURRENT_NAMES.get(name, name))
 
 
 @cache

@@ -27,20 +27,13 @@ def describe_tables(folder: str | Path) -> str:
 
 def build_schema_script(database: sqlite3.Connection) -> str:
     """Return SQL that recreates this database's schema and its record of applied migrations, without data."""
+    from boucle.foundation.server import schema
+
     applied = database.execute("SELECT app, name FROM django_migrations ORDER BY id").fetchall()
     return "".join(
-        f"{line};\n" for line in (*list_definitions(database), *(RECORD_MIGRATION_SQL.format(*row) for row in applied))
+        f"{line};\n"
+        for line in (*schema.list_definitions(database), *(RECORD_MIGRATION_SQL.format(*row) for row in applied))
     )
-
-
-def list_definitions(database: sqlite3.Connection) -> list[str]:
-    definitions = database.execute(
-        "SELECT name, sql FROM sqlite_master WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite_%'"
-        " ORDER BY type <> 'table', rowid"
-    ).fetchall()
-    virtual = tuple(f"{name}_" for name, sql in definitions if sql.startswith("CREATE VIRTUAL"))
-    # Virtual tables create their own shadow tables.
-    return [sql for name, sql in definitions if not (sql.startswith("CREATE TABLE") and name.startswith(virtual))]
 
 
 def main() -> None:

@@ -5,7 +5,7 @@ from typing import Any
 
 from boucle.before.plans.entries import types
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Means, Refuge
+from boucle.before.town.models import Equipment, Refuge
 from boucle.before.town.records.actions import editing
 from boucle.before.town.records.sets import TownEntries
 from boucle.demo import questionnaire, seed
@@ -105,7 +105,7 @@ def _seed_news(room: Room, news: dict[str, Any]) -> None:
 
 def _seed_requests(first: Room, second: Room) -> None:
     """One village has borrowed a pump from a dry neighbour. The other asks the group for one."""
-    pump = Means.objects.get(town__outward__outside__code=CODE, name="Motopompe")
+    pump = Equipment.objects.get(town__outward__outside__code=CODE, name="Motopompe")
     draft = loans.RequestDraft(quantity=1, form_key=ids.uuid7(), record=pump)
     asked = loans.ask(room=first, user=_get_secretary(first.situation.territory.code), draft=draft)
     request = steps.lock_request(asked.request)

@@ -2,6 +2,7 @@
 
 from django.apps import apps
 
+from boucle.foundation.core import stored_labels
 from boucle.foundation.territories.addresses import reader, stored
 
 
@@ -30,4 +31,4 @@ def _read():
         rows = model._base_manager.exclude(**{model.WORDS: ""}).select_related(*model.TERRITORY_PATHS)
         for row in (each for each in rows.order_by("pk") if each.find_address_territory()):
             address = stored.load_location(getattr(row, row.WORDS), row.address_parts, row.lat, row.lon)
-            yield f"{model._meta.label} {row.pk}", row, address
+            yield f"{stored_labels.get_label(model)} {row.pk}", row, address

@@ -16,7 +16,7 @@ from django.utils.html import strip_tags
 from boucle.before.plans.activation import recipients
 from boucle.before.plans.activation.actions.call_out import ANSWER_SIGNER
 from boucle.before.plans.models import Recipient, Section
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.models import ApiKey
 from boucle.during.crisis.models import Room
@@ -185,7 +185,7 @@ def test_one_page_ends_access_and_hands_over_the_work(town: Town) -> None:
 
 def test_a_leavers_roles_stay_vacant_and_their_tasks_and_signals_are_handed_over(town: Town) -> None:
     task, signal = tasks.task(town.place, by=town.mayor, title="Livrer les lits"), rooms.signal(town.room, "Cave noyée")
-    task.entrusted.create(contact=Person.objects.get().contact, at=task.created_at)
+    task.entrusted.create(contact=Role.objects.get().contact, at=task.created_at)
     town.room.signals.filter(pk=signal.pk).update(holder=town.leaver, held_until=task.created_at)
     client, url = signed_in(town.mayor), reverse("site:end_access", args=[town.leaver.pk])
     assert all(title in client.get(url).text for title in (task.title, signal.title))
@@ -193,7 +193,7 @@ def test_a_leavers_roles_stay_vacant_and_their_tasks_and_signals_are_handed_over
     client.post(url, {"successor": town.mayor.pk, "leaves_directory": "on"})
     assert Task.objects.get(pk=typed.pk).owner == town.mayor
     assert Task.objects.get(pk=task.pk).owner == town.room.signals.get(pk=signal.pk).holder == town.mayor
-    assert Person.objects.get().contact is None and not task.entrusted.exists()
+    assert Role.objects.get().contact is None and not task.entrusted.exists()
 
 
 def test_access_ends_only_in_the_coordinators_territory(town: Town) -> None:

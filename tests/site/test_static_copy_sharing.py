@@ -8,6 +8,7 @@ from django.apps import apps
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.models import HelpRules
+from boucle.foundation.core import stored_labels
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from boucle.site.static_copy import engine, exports, sharing
@@ -90,4 +91,4 @@ def test_an_order_of_the_group_gives_its_own_pages_to_the_commune_that_it_touche
 
 
 def test_the_neutral_tables_exist():
-    assert sharing.NEUTRAL_MODELS - {model._meta.label for model in apps.get_models()} == set()
+    assert sharing.NEUTRAL_MODELS - {stored_labels.get_label(model) for model in apps.get_models()} == set()

@@ -8,7 +8,6 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
-from django.apps import apps
 from django.conf import settings
 from django.db import connection, transaction
 from django.db.models import Count, Value
@@ -41,7 +40,7 @@ from boucle.during.mutual_aid.calls import actions as calls
 from boucle.during.mutual_aid.enums import Outcome
 from boucle.during.mutual_aid.models import Callee, RegisteredPerson
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, stored_labels
 from boucle.foundation.core.attachments import Attachment
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -88,7 +87,7 @@ def select_fact(label, filters):
     """The filter `listed_by` names a crisis that has the row's case on its list, whichever room is in charge of it."""
     filters = dict(filters)
     listed = [match_listed(filters.pop("listed_by"), "case__")] if "listed_by" in filters else []
-    return apps.get_model(label).objects.filter(*listed, **filters)
+    return stored_labels.get_model(label).objects.filter(*listed, **filters)
 
 
 class Actor:
@@ -120,22 +119,22 @@ class Actor:
         return client.cookies[settings.SESSION_COOKIE_NAME].value
 
     def select(self, label, column, filters):
-        return list(apps.get_model(label).objects.filter(**filters).values_list(column, flat=True))
+        return list(stored_labels.get_model(label).objects.filter(**filters).values_list(column, flat=True))
 
     def update(self, label, filters, values):
-        return apps.get_model(label).objects.filter(**filters).update(**values)
+        return stored_labels.get_model(label).objects.filter(**filters).update(**values)
 
     def create(self, label, values):
-        return apps.get_model(label).objects.create(**values).pk
+        return stored_labels.get_model(label).objects.create(**values).pk
 
     def delete(self, label, filters):
-        return columns.delete(apps.get_model(label).objects.filter(**filters))
+        return columns.delete(stored_labels.get_model(label).objects.filter(**filters))
 
     def blank(self, label, filters):
-        return columns.blank(apps.get_model(label).objects.filter(**filters))
+        return columns.blank(stored_labels.get_model(label).objects.filter(**filters))
 
     def set_next_id(self, label, pk):
-        sequences.advance_sequence(apps.get_model(label), at_least=pk - 1)
+        sequences.advance_sequence(stored_labels.get_model(label), at_least=pk - 1)
 
     def back_up(self):
         dump.create_backup(target=Path(settings.DATA) / "nightly.tar.gz")
@@ -448,7 +447,7 @@ class Actor:
         Situation.objects.filter(closed_at=None).exclude(pk=Room.objects.last().pk).update(**closed)
 
     def count_unsent(self):
-        dispatches = apps.get_model("watch.AlertDispatch").objects.filter(finished_at=None)
+        dispatches = stored_labels.get_model("watch.AlertDispatch").objects.filter(finished_at=None)
         return dispatches.count() + OutgoingSms.objects.filter(batch__startswith="alert", status="queued").count()
 
     def receive_on_full_disk(self, file):

@@ -14,7 +14,7 @@ from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.crisis.enums import EntryKind, Origin
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Household, Message, Shelter
+from boucle.during.crisis.models import Message, Shelter, Stay
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.signals.actions import ingest
@@ -75,9 +75,9 @@ def test_an_arrival_picked_on_both_sides_counts_once(crew, was_apart, present):
         register.check_in(
             shelter=Shelter.objects.get(), user=crew.mayor, drafts=drafts, form_key=uuid4(), pick=Pick(case_id=case.pk)
         )
-    on_laptop, on_site = Household.objects.all()
+    on_laptop, on_site = Stay.objects.all()
     merge = Merge({})
-    merge.applied = [changes.Change(Household, None, changes.load_row(Household, on_laptop.pk))]
+    merge.applied = [changes.Change(Stay, None, changes.load_row(Stay, on_laptop.pk))]
     reconcile.reconcile(merge, on_site.arrived_at if was_apart else on_laptop.arrived_at)
     case.refresh_from_db()
     assert (Shelter.objects.get().occupancy, case.status, case.headcount) == (present, CaseStatus.HELP, 4)

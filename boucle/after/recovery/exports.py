@@ -9,13 +9,13 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.after.recovery.enums import CostKind, Damage, Decision, Lodging, Tenure
-from boucle.after.recovery.models import Cost, File, Recognition, Recovery
+from boucle.after.recovery.models import Cost, Recognition, Recovery, VictimFile
 from boucle.after.recovery.queries import deadlines, files
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.documents.blocks import Block, Document, Lines, Paragraph, Part, Table
 
 
-def build_certificate(file: File) -> Document:
+def build_certificate(file: VictimFile) -> Document:
     recovery = file.recovery
     commune = recovery.territory
     signatory = _("The burgomaster") if commune.country == "BE" else _("The mayor")
@@ -69,9 +69,9 @@ def build_summary(standing: deadlines.Standing) -> Document:
     return replace(document, state=formatting.format_date(clock.today()))
 
 
-def iter_victim_rows(rows: Iterable[File]) -> Iterator[list[Any]]:
+def iter_victim_rows(rows: Iterable[VictimFile]) -> Iterator[list[Any]]:
     labels = {value: str(label) for value, label in (*Tenure.choices, *Lodging.choices)}  # translated once
-    columns: dict[str, Callable[[File], Any]] = {
+    columns: dict[str, Callable[[VictimFile], Any]] = {
         _("File number"): lambda file: file.pk,
         _("First name and surname"): lambda file: file.name if file.contact else _("Erased file"),
         _("Address of the damage"): lambda file: file.household.full_address,
@@ -123,7 +123,7 @@ def _iter_damage(request: Recognition) -> Iterator[Part]:
         yield Part(_("Other damage, with several causes or none stated"), blocks=[_build_facts(unassigned)])
 
 
-def _count_damage(concerned: QuerySet[File]) -> dict[str, Any]:
+def _count_damage(concerned: QuerySet[VictimFile]) -> dict[str, Any]:
     victims = concerned.filter(files.IS_VICTIM)
     homes = [each.household.location for each in files.with_households(victims).exclude(case=None)]
     buildings = {each.key for each in homes if each.words and not each.is_doubtful}

@@ -94,7 +94,7 @@ class Correction(models.Model):
         return self.code
 
 
-class File(models.Model):
+class VictimFile(models.Model):
     """One household's damage in one event. Its case says who and where they are.
 
     Each declaration is a file with a private link of its own. A merged file stays whole, so that a wrong merge is
@@ -135,6 +135,7 @@ class File(models.Model):
     closed_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
+        db_table = "recovery_file"
         ordering = ["id"]
 
     def __str__(self) -> str:
@@ -148,7 +149,7 @@ class File(models.Model):
         return root if root and not root.is_erased else self.case
 
     @property
-    def members(self) -> list["File"]:
+    def members(self) -> list["VictimFile"]:
         """This file and those merged into it."""
         return [self, *(each for each in self.merged.all() if each.contact_id)]
 
@@ -181,7 +182,7 @@ class File(models.Model):
     def phones(self) -> str:
         return self._format_phones([each for each in self.members if not each.is_deceased] or [self])
 
-    def _format_phones(self, files: list["File"]) -> str:
+    def _format_phones(self, files: list["VictimFile"]) -> str:
         commune = self.recovery.territory
         region = phones.get_region(commune.country, commune.code)
         numbers = dict.fromkeys(number for each in files for number in each.household.phones.splitlines())
@@ -250,7 +251,7 @@ class File(models.Model):
 class Note(models.Model):
     """A line of a file's history. The household reads only its own."""
 
-    file = models.ForeignKey(File, models.CASCADE, related_name="notes")
+    file = models.ForeignKey(VictimFile, models.CASCADE, related_name="notes")
     text = models.TextField()
     user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     is_from_household = models.BooleanField(default=False)
@@ -263,7 +264,7 @@ class Note(models.Model):
 class Notice(models.Model):
     """How one household is told of one decision."""
 
-    file = models.ForeignKey(File, models.CASCADE, related_name="notices")
+    file = models.ForeignKey(VictimFile, models.CASCADE, related_name="notices")
     recognition = models.ForeignKey(Recognition, models.CASCADE, related_name="notices")
     email = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
     sms = models.ForeignKey(OutgoingSms, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -319,9 +320,12 @@ class Upload(models.Model):
 
 
 class Photo(Upload):
-    file = models.ForeignKey(File, models.CASCADE, related_name="photos")
+    file = models.ForeignKey(VictimFile, models.CASCADE, related_name="photos")
     is_from_household = models.BooleanField(default=False)
 
 
 class Receipt(Upload):
     cost = models.ForeignKey(Cost, models.CASCADE, related_name="receipts")
+
+
+File = VictimFile  # released manuals give this name

@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from boucle.after.recovery.enums import STRICKEN
-from boucle.after.recovery.models import File, Recovery
+from boucle.after.recovery.models import Recovery, VictimFile
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.queries import AnyUser
@@ -16,7 +16,7 @@ def check_operate(recovery: Recovery, user: AnyUser) -> None:
     accounts_rules.check_right(user, Right.OPERATE, territory_id=recovery.territory_id, theme_id=None)
 
 
-def can_certify(file: File) -> bool:
+def can_certify(file: VictimFile) -> bool:
     """The mayor signs only what staff have checked."""
     is_identified = bool(file.household.name and file.household.address)
     return is_identified and file.is_checked and file.damage in STRICKEN

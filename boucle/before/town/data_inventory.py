@@ -2,8 +2,9 @@
 
 from django.utils.translation import gettext_lazy as _
 
+from boucle.before.town import models
 from boucle.before.town.exposure import actions as exposure_actions
-from boucle.before.town.models import Holder, Person, PersonPhoneKey
+from boucle.before.town.models import Holder, PersonPhoneKey
 from boucle.foundation.core import phones
 from boucle.foundation.lifecycle.actions import contact
 from boucle.foundation.personal_data.actions import columns
@@ -62,7 +63,7 @@ declare(
         imported_list=ImportedList.TOWN,
     ),
     Purge("uploaded map files", exposure_actions.purge_files),
-    Purge("phone keys of plans", lambda: _delete_private_keys(Person.objects.filter(contact=None))),
+    Purge("phone keys of plans", lambda: _delete_private_keys(models.Role.objects.filter(contact=None))),
 )
 declare_impersonal(
     "town",

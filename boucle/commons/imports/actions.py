@@ -8,7 +8,7 @@ from django.db.models import Model
 from django.utils.crypto import salted_hmac
 
 from boucle.commons.imports.models import Addition
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, stored_labels
 
 UNDO_PERIOD = timedelta(days=1)
 # These change when a neighbour is added or a letter is printed, which is no edit.
@@ -18,19 +18,19 @@ CONTACT_PATHS = ("contact__name", "contact__phone", "contact__email", "contact__
 
 def record_additions(model: type[Model], ids: Sequence[int]) -> None:
     digests = _compute_digests(model, ids)
-    label = model._meta.label
+    label = stored_labels.get_label(model)
     now = clock.now()
     Addition.objects.bulk_create(Addition(model=label, record_id=pk, digest=digests[pk], at=now) for pk in digests)
 
 
 def confirm(model: type[Model], ids: Iterable[int]) -> None:
     """Note that an import lists these stored records, so that undoing the one that added them keeps them."""
-    Addition.objects.filter(model=model._meta.label, record_id__in=list(ids)).delete()
+    Addition.objects.filter(model=stored_labels.get_label(model), record_id__in=list(ids)).delete()
 
 
 def split_additions(model: type[Model], ids: Sequence[int]) -> tuple[list[int], list[Any]]:
     """Return the ids of the records that are still as they were imported, and the other records."""
-    additions = Addition.objects.filter(model=model._meta.label, record_id__in=ids)
+    additions = Addition.objects.filter(model=stored_labels.get_label(model), record_id__in=ids)
     imported = dict(additions.values_list("record_id", "digest"))
     current = _compute_digests(model, ids)
     untouched = [pk for pk in current if current[pk] == imported.get(pk)]

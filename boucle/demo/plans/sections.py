@@ -11,7 +11,7 @@ from boucle.before.plans.law.actions import adoption
 from boucle.before.plans.models import Section
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections.actions import SECTION_FIELDS, reload_section
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.before.town.records.actions import verification as entries_verification
 from boucle.demo.plans.context import SeedContext, SeedStep, build_contact, days_ago, insert_exercise_date, load_data
@@ -88,7 +88,7 @@ def _resolve_references(section: Section, fields: dict[str, Any]) -> dict[str, A
     if "territory" in fields:
         fields["territory"] = territories_queries.find_by_code(fields["territory"])
     if "stands_in_for" in fields:
-        fields["stands_in_for"] = Person.objects.get(section=section, function=fields["stands_in_for"])
+        fields["stands_in_for"] = Role.objects.get(section=section, function=fields["stands_in_for"])
     return fields
 
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Mapping
 
 from django.db.models import Q
 
-from boucle.during.cases.engine.standing import Stay
+from boucle.during.cases.engine.standing import Lodging
 from boucle.foundation.situations.models import Situation
 
 # Each matches the cases that outlive their crisis, because a shelter or a recovery continues them.
@@ -14,6 +14,6 @@ UNFIT_HOMES: list[Callable[[Situation], Q]] = []
 # Each matches the cases whose file says that they sleep at home.
 OCCUPIED_HOMES: list[Callable[[Situation], Q]] = []
 # By case id, its line in a shelter's register. None: a line that a later stay replaces.
-STAY_FINDERS: list[Callable[[Collection[int]], Mapping[int, Stay | None]]] = []
+STAY_FINDERS: list[Callable[[Collection[int]], Mapping[int, Lodging | None]]] = []
 # By situation id, the hours for which good news of a person counts.
 ROUND_FINDERS: list[Callable[[Collection[int]], Mapping[int, int]]] = []

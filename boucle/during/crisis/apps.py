@@ -121,7 +121,7 @@ def _register_people() -> None:
     from django.db.models.signals import post_save
 
     from boucle.before.town.events import entries_changed
-    from boucle.before.town.models import Stake
+    from boucle.before.town.models import Site
     from boucle.during.crisis.events import subscribed
     from boucle.during.crisis.orders.actions import newcomers, roll
     from boucle.during.mutual_aid import events
@@ -130,7 +130,7 @@ def _register_people() -> None:
 
     events.people_saved.connect(newcomers.add_people)
     subscribed.connect(newcomers.add_subscriber)
-    entries_changed.connect(newcomers.follow_sites, sender=Stake)
+    entries_changed.connect(newcomers.follow_sites, sender=Site)
     post_save.connect(newcomers.update_registered, sender=RegisteredPerson)
     register_periodic(PeriodicTask("earlier evacuations", MINUTE_SECONDS, roll.list_earlier_evacuations))
 

@@ -7,7 +7,7 @@ from typing import Any
 import orjson
 from django.db import models
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, stored_labels
 from boucle.foundation.personal_data import queries, registry
 
 
@@ -34,7 +34,7 @@ def _describe(result: queries.Result) -> dict[str, Any]:
 
 
 def _serialize(row: models.Model) -> dict[str, Any]:
-    table = registry.TABLES.get(row._meta.label)
+    table = registry.TABLES.get(stored_labels.get_label(row))
     declared = f"{table.personal} {table.text}".split() if table else []
     values = {}
     for field in row._meta.concrete_fields:

@@ -9,7 +9,7 @@ from typing import Any
 
 from django.db.models import Q
 
-from boucle.foundation.core import phones
+from boucle.foundation.core import phones, stored_labels
 from boucle.foundation.core.identity import Identity
 from boucle.foundation.personal_data import engine, patterns, registry
 from boucle.foundation.personal_data.registry import Role, Rows, Table
@@ -251,7 +251,7 @@ def _list_own_rows(found: Findings) -> set[tuple[str, int]]:
     for role in registry.ROLES.values():
         if ids := [each.pk for each in found.results if each.source is role]:
             for rows in select_related(role, ids):
-                listed.update((rows.model._meta.label, pk) for pk in rows.values_list("pk", flat=True))
+                listed.update((stored_labels.get_label(rows.model), pk) for pk in rows.values_list("pk", flat=True))
     return listed
 
 

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Any
 
-from django.apps import apps
 from django.db.models import Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
+from boucle.foundation.core import stored_labels
 from boucle.foundation.personal_data.enums import Basis, ImportedList
 
 Rows = QuerySet[Any]
@@ -132,5 +132,5 @@ def declare_impersonal(app_label: str, **columns: str) -> None:
 
 
 def select_all(model: str) -> Rows:
-    rows: Rows = apps.get_model(model)._base_manager.order_by()
+    rows: Rows = stored_labels.get_model(model)._base_manager.order_by()
     return rows

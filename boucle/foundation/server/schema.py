@@ -1,6 +1,7 @@
 """Bring a database to the current schema: by a prebuilt script if it is an empty SQLite file, else by migrations."""
 
 import re
+import sqlite3
 from collections.abc import Collection, Iterator
 from contextlib import ExitStack, contextmanager, nullcontext
 from pathlib import Path
@@ -180,3 +181,13 @@ def check_foreign_keys() -> None:
         with connection.cursor() as cursor:
             cursor.execute("SET CONSTRAINTS ALL IMMEDIATE")
             cursor.execute("SET CONSTRAINTS ALL DEFERRED")
+
+
+def list_definitions(database: sqlite3.Connection) -> list[str]:
+    definitions = database.execute(
+        "SELECT name, sql FROM sqlite_master WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite_%'"
+        " ORDER BY type <> 'table', rowid"
+    ).fetchall()
+    virtual = tuple(f"{name}_" for name, sql in definitions if sql.startswith("CREATE VIRTUAL"))
+    # Virtual tables create their own shadow tables.
+    return [sql for name, sql in definitions if not (sql.startswith("CREATE TABLE") and name.startswith(virtual))]

@@ -6,7 +6,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from boucle.before.plans.models import Recipient
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.before.town.records import types
 from boucle.before.town.records.actions import contacts, editing
 from boucle.before.town.records.sets import TownEntries
@@ -66,7 +66,7 @@ def _vacate_roles(user: User, places: queries.Places, by: User) -> None:
     Recipient.objects.filter(contact__in=contact_ids, activation__ended_at=None).delete()
     Entrusted.objects.filter(contact__in=contact_ids).delete()
     for role in roles:
-        directory = TownEntries(role.town, types.BY_MODEL[Person])
+        directory = TownEntries(role.town, types.BY_MODEL[Role])
         editing.update_entry(entry_set=directory, entry=role, user=by, fields={}, contact=ContactDetails())
     Contact.objects.filter(pk__in=contacts.release(contact_ids)).delete()
 

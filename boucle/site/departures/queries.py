@@ -6,9 +6,9 @@ from typing import Any
 from django.db.models import Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
-from boucle.after.recovery.models import File
+from boucle.after.recovery.models import VictimFile
 from boucle.before.plans.models import Recipient, Section
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.commons.opendata.models import ApiKey
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Reader, Room, Seat, Shelter, Signal, Team
@@ -50,7 +50,9 @@ OWNED = (
     Holding(Consultation.objects.all(), "facilitator", label=_("Consultations")),
 )
 FOLLOWED = (
-    Holding(File.objects.all(), "owner", "recovery__territory", _("Follow-up of victims"), "recovery__situation__name"),
+    Holding(
+        VictimFile.objects.all(), "owner", "recovery__territory", _("Follow-up of victims"), "recovery__situation__name"
+    ),
     Holding(Signal.objects.filter(ended_at=None), "holder", "room__situation__territory", _("Signals"), "title"),
     Holding(Need.objects.all(), "owner", label=_("Requests for help"), title="contribution__reference"),
     Holding(Callee.objects.all(), "owner", "campaign__territory", _("Welfare calls"), "campaign__territory__name"),
@@ -130,9 +132,9 @@ def select_report_readers(user: User, places: Places) -> QuerySet[Reader]:
     return Reader.objects.filter(territory__in=places, contact__email__iexact=user.email)
 
 
-def select_directory_entries(user: User, places: Places) -> QuerySet[Person]:
+def select_directory_entries(user: User, places: Places) -> QuerySet[Role]:
     """Select the user's roles in the towns' contacts, through which an activation would still call them."""
-    return Person.objects.filter(town__in=places, contact__holder__account=user).select_related("town")
+    return Role.objects.filter(town__in=places, contact__holder__account=user).select_related("town")
 
 
 def select_role_tasks(user: User, places: Places) -> QuerySet[Task]:

@@ -21,7 +21,7 @@ from boucle.during.crisis.log import exports as log_exports
 from boucle.during.crisis.models import AlertSubscriber, Room
 from boucle.during.crisis.subscribers.queries import annotate_opt_outs
 from boucle.during.mutual_aid.models import RegisteredPerson
-from boucle.foundation.core import clock, csv_writer
+from boucle.foundation.core import clock, csv_writer, stored_labels
 from boucle.foundation.documents.office import odt
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.personal_data.registry import Rows
@@ -131,7 +131,7 @@ def _iter_records(type_: types.EntryType, commune: Territory) -> Iterator[list[A
 
 def _iter_tables(commune: Territory) -> Iterator[File]:
     for rows in (each.order_by("pk") for each in tables.iter_tables(commune) if each.exists()):
-        label = rows.model._meta.label
+        label = stored_labels.get_label(rows.model)
         columns = tables.list_columns(rows.model)
         binary = [each.attname for each in columns if isinstance(each, models.BinaryField)]
         yield (

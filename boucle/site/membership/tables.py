@@ -14,6 +14,7 @@ from django.apps import apps
 from django.db import models
 from django.db.models import Q
 
+from boucle.foundation.core import stored_labels
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.personal_data import registry
 from boucle.foundation.personal_data.registry import Rows
@@ -72,12 +73,12 @@ HARMLESS_COLUMNS = {"lifecycle.Transition": "previous_hash", "consultations.Draw
 def list_models() -> list[Model]:
     excluded = {label for labels in EXCLUDED.values() for label in labels.split()}
     every = apps.get_models(include_auto_created=True)
-    return [each for each in every if excluded.isdisjoint((each._meta.label, each._meta.app_label))]
+    return [each for each in every if excluded.isdisjoint((stored_labels.get_label(each), each._meta.app_label))]
 
 
 def find_path(model: Model) -> str | None:
     """Return the lookup from a table to the territory that owns its rows, or None if there is none."""
-    label = model._meta.label
+    label = stored_labels.get_label(model)
     if label in PATHS:
         return PATHS[label]
     if label in registry.TABLES and registry.TABLES[label].territory:
@@ -86,7 +87,7 @@ def find_path(model: Model) -> str | None:
         target: Any = field.related_model
         if target is Territory:
             return field.name
-        if target is not model and target._meta.label not in PATHS and (path := find_path(target)):
+        if target is not model and stored_labels.get_label(target) not in PATHS and (path := find_path(target)):
             return f"{field.name}__{path}"
     return None
 
@@ -96,7 +97,7 @@ def iter_tables(commune: Territory) -> Iterator[Rows]:
     for model in list_models():
         if model is Contact:
             yield contacts
-        elif model._meta.label == "lifecycle.ContactReading":
+        elif stored_labels.get_label(model) == "lifecycle.ContactReading":
             yield model._base_manager.filter(contact__in=contacts)
         else:
             yield _select_own(model, commune)
@@ -104,7 +105,7 @@ def iter_tables(commune: Territory) -> Iterator[Rows]:
 
 def list_columns(model: Model) -> list["models.Field[Any, Any]"]:
     """Return the columns that an archive may hold: none that opens a page or signs somebody in."""
-    label = model._meta.label
+    label = stored_labels.get_label(model)
     secret, harmless = (each.get(label, "").split() for each in (SECRET_COLUMNS, HARMLESS_COLUMNS))
     return [
         each

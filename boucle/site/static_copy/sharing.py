@@ -15,6 +15,7 @@ from boucle.during.crisis.alerts import banner
 from boucle.during.crisis.shelters.queries import list_public_shelters
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.during.crisis.verification.notices import queries as notices_queries
+from boucle.foundation.core import stored_labels
 from boucle.foundation.territories.models import Territory, Within
 from boucle.site import queries as site_queries
 from boucle.site.static_copy import engine
@@ -91,7 +92,7 @@ class Sharing:
 def _iter_recorded_ids() -> Iterator[int]:
     yield from Territory.objects.filter(Q(is_open=True) | ~Q(tools="")).values_list("pk", flat=True)
     for model in apps.get_models(include_auto_created=True):
-        if model._meta.label in NEUTRAL_MODELS:
+        if stored_labels.get_label(model) in NEUTRAL_MODELS:
             continue
         for field in (each for each in model._meta.concrete_fields if each.related_model is Territory):
             yield from filter(None, model._base_manager.order_by().values_list(field.attname, flat=True).distinct())

@@ -7,9 +7,9 @@ from pathlib import Path
 from typing import Any
 
 import orjson
-from django.apps import apps
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core import stored_labels
 from boucle.foundation.server import schema
 from boucle.standby.copies import tables
 from boucle.standby.models import StandbyError
@@ -61,7 +61,7 @@ def update_copy(*, path: Path, lines: Iterable[bytes]) -> dict[str, Any]:
 
 def _replace_part(copy: sqlite3.Connection, name: str, rows: list[list[Any]]) -> None:
     label, number = name.split(":")
-    model = apps.get_model(label)
+    model = stored_labels.get_model(label)
     table = model._meta.db_table
     size = tables.get_part_size(model)
     condition = (
@@ -82,7 +82,7 @@ def overwrite_rows(*, database: sqlite3.Connection, differences: list[list[Any]]
     triggers = database.execute(APPEND_ONLY_SQL).fetchall()
     for name, _sql in triggers:
         database.execute(f'DROP TRIGGER "{name}"')
-    rows = [(apps.get_model(label)._meta, old, new) for label, old, new in differences]
+    rows = [(stored_labels.get_model(label)._meta, old, new) for label, old, new in differences]
     for options, old, new in rows:  # all deletions come first, because rows may swap unique values
         key = (new or old)[options.pk.attname]
         database.execute(f'DELETE FROM "{options.db_table}" WHERE "{options.pk.column}" = ?', [key])

@@ -10,6 +10,7 @@ from django.conf import settings
 from django.db import connection, models
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import stored_labels
 from boucle.foundation.server.models import StoredSetting
 from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.territories.basemap import tilefile
@@ -46,7 +47,7 @@ def iter_snapshot() -> Iterator[Part]:
 def iter_parts(cursor: Any, copied: Iterable[tables.Model]) -> Iterator[Part]:
     for model in copied:
         for number, rows in _iter_ranges(cursor, model):
-            yield f"{model._meta.label}:{number}", tables.serialize(rows)
+            yield f"{stored_labels.get_label(model)}:{number}", tables.serialize(rows)
 
 
 def describe_site() -> dict[str, Any]:

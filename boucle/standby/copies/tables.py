@@ -12,6 +12,8 @@ from django.apps import apps
 from django.db import models
 from django.db.migrations.loader import MigrationLoader
 
+from boucle.foundation.core import stored_labels
+
 Model = type[models.Model]
 
 # Credentials and queues never leave the site.
@@ -31,7 +33,7 @@ def list_copied_models() -> list[Model]:
     return [
         model
         for model in apps.get_models(include_auto_created=True)
-        if model._meta.app_label not in UNCOPIED_APPS and model._meta.label not in UNCOPIED_MODELS
+        if model._meta.app_label not in UNCOPIED_APPS and stored_labels.get_label(model) not in UNCOPIED_MODELS
     ]
 
 

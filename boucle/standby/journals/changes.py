@@ -12,11 +12,11 @@ from pathlib import Path
 from typing import Any
 
 import orjson
-from django.apps import apps
 from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
 from django.db import models
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import stored_labels
 from boucle.standby.copies import tables
 from boucle.standby.journals import former_rows, policies
 
@@ -45,7 +45,7 @@ class Change:
 
     @property
     def key(self) -> Key:
-        return self.model._meta.label, self.pk
+        return stored_labels.get_label(self.model), self.pk
 
     @property
     def policy(self) -> policies.Policy:
@@ -54,7 +54,7 @@ class Change:
     def list_references(self) -> list[tuple[Any, Key]]:
         """Return (field, key of the target row) for each foreign key that is not null."""
         return [
-            (field, (field.related_model._meta.label, self.row[field.attname]))
+            (field, (stored_labels.get_label(field.related_model), self.row[field.attname]))
             for field in self.model._meta.concrete_fields
             if field.is_relation and self.row.get(field.attname) is not None
         ]
@@ -72,17 +72,17 @@ def iter_differences(database: Path, base: Path, compared: list[tables.Model]) -
             old = _select_unmatched(live, model, "base", "main")
             new = _select_unmatched(live, model, "main", "base")
             for pk in sorted({*old, *new}):
-                yield [model._meta.label, old.get(pk), new.get(pk)]
+                yield [stored_labels.get_label(model), old.get(pk), new.get(pk)]
 
 
 def is_in_progress(difference: list[Any]) -> bool:
     label, _old, new = difference
-    return bool(new) and policies.get_policy(apps.get_model(label)).is_in_progress(new)
+    return bool(new) and policies.get_policy(stored_labels.get_model(label)).is_in_progress(new)
 
 
 def find_last_new_ids(differences: list[list[Any]]) -> dict[tables.Model, int]:
     """Return the highest automatic id among each table's new rows. The differences are in order of id."""
-    last = {apps.get_model(label): new for label, old, new in differences if old is None}
+    last = {stored_labels.get_model(label): new for label, old, new in differences if old is None}
     return {model: row[model._meta.pk.attname] for model, row in last.items() if model._meta.auto_field}
 
 
@@ -91,7 +91,7 @@ def _select_unmatched(live: sqlite3.Connection, model: tables.Model, schema: str
     table = model._meta.db_table
     key = model._meta.pk
     columns = ", ".join(f'a."{field.column}"' for field in fields)
-    compared = [each for each in fields if each.name != policies.OWN_COLUMNS.get(model._meta.label)]
+    compared = [each for each in fields if each.name != policies.OWN_COLUMNS.get(stored_labels.get_label(model))]
     # The unary plus leaves the primary key as the only index that SQLite can choose.
     same = " AND ".join(f'+b."{field.column}" IS a."{field.column}"' for field in compared)
     cursor = live.execute(
@@ -105,7 +105,7 @@ def _select_unmatched(live: sqlite3.Connection, model: tables.Model, schema: str
 def parse_change(stored: list[Any]) -> Change:
     """Parse a stored `[model label, old row, new row]`. Raise LookupError if the model or a column no longer exists."""
     label, old, new = stored[:3]  # a settled conflict also stores the site's row, as a fourth item
-    model = apps.get_model(former_rows.MOVED_MODELS.get(label, label))
+    model = stored_labels.get_model(former_rows.MOVED_MODELS.get(label, label))
     old, new = (row and _parse_row(model, former_rows.upgrade(label, row)) for row in (old, new))
     return Change(model, old, new)
 

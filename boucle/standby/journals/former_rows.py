@@ -2,10 +2,9 @@
 
 from typing import Any
 
-from django.apps import apps
-
 from boucle.during.crisis.models import NeighbourSite
 from boucle.during.crisis.models.street_lists import StreetList
+from boucle.foundation.core import stored_labels
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses.stored import COLUMNS, Addressed
 
@@ -78,7 +77,7 @@ def add_teams(stored: list[Any]) -> list[Any]:
 
 def _list_address_columns(label: str) -> dict[str, Any]:
     """They are left empty, and the site reads the words after the merge."""
-    model = apps.get_model(label)
+    model = stored_labels.get_model(label)
     if issubclass(model, StreetList):
         return {"stretches": None}
     columns: dict[str, Any] = dict.fromkeys(COLUMNS) if issubclass(model, Addressed) else {}

@@ -13,6 +13,7 @@ from django.apps import apps
 from boucle.during.cases.enums import MUST_BE_FOUND
 from boucle.during.cases.models import COMPUTED
 from boucle.during.mutual_aid.enums import Outcome
+from boucle.foundation.core import stored_labels
 from boucle.standby.copies import tables
 
 Combine = Callable[[Any, Any], Any]  # (the site's value, the laptop's value)
@@ -183,7 +184,7 @@ POLICIES = {
 
 
 def get_policy(model: tables.Model) -> Policy:
-    return BOOKKEEPING if model._meta.auto_created else POLICIES.get(model._meta.label, Policy())
+    return BOOKKEEPING if model._meta.auto_created else POLICIES.get(stored_labels.get_label(model), Policy())
 
 
 def list_shared_models() -> list[tables.Model]:
@@ -196,7 +197,7 @@ def list_handed_back_models() -> list[tables.Model]:
     returned = [
         model
         for model in tables.list_copied_models()
-        if model._meta.app_label not in LOCAL_APPS and model._meta.label not in LOCAL_MODELS
+        if model._meta.app_label not in LOCAL_APPS and stored_labels.get_label(model) not in LOCAL_MODELS
     ]
     return sorted(returned, key=lambda model: _measure_depth(model, ()))
 

@@ -9,7 +9,7 @@ from django.urls import reverse
 from boucle.after.recovery import exports
 from boucle.after.recovery.actions import survey
 from boucle.after.recovery.forms.town import HoursField, MoneyField
-from boucle.after.recovery.models import File
+from boucle.after.recovery.models import VictimFile
 from boucle.after.recovery.queries.files import list_at
 from boucle.during.cases.models import Case
 from boucle.foundation.territories.addresses import refresh
@@ -21,7 +21,9 @@ from tests.front import read_form
 @pytest.mark.slow
 def test_the_flats_of_a_house_are_one_building_and_one_door_even_after_an_upgrade(recovery):
     units = ("", " rez-de-chaussée", ", 1er étage gauche", " porte 4")
-    files = File.objects.filter(pk__in=[factory.file(recovery, street=f"3 ch. de la Court{each}").pk for each in units])
+    files = VictimFile.objects.filter(
+        pk__in=[factory.file(recovery, street=f"3 ch. de la Court{each}").pk for each in units]
+    )
     door = recovery.visits.get(door__number=3).door
     assert list_at(recovery, door.location) == list(files)
     Case.objects.update(address_parts=None)
@@ -36,7 +38,7 @@ def test_a_doubtful_address_is_questioned_and_is_no_building_until_it_is_placed(
     fields = read_form(client.get(url), "street") | answers
     assert client.post(url, fields).status_code == 422
     client.post(url, fields | {"spot": "3 Chemin de la Court, 69500 Bron"})
-    assert File.objects.latest("pk").household.full_address == "3 Chemin de la Court (3 rue de la Court)"
+    assert VictimFile.objects.latest("pk").household.full_address == "3 Chemin de la Court (3 rue de la Court)"
     factory.file(recovery, street="3 rue de la Court")
     facts = exports._count_damage(recovery.files.all())
     assert [count for label, count in facts.items() if "âtiment" in label] == [1, 1]

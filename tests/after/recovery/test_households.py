@@ -17,7 +17,7 @@ from boucle.during.cases.losses import Losses
 from boucle.during.crisis.actions import get_or_create_room
 from boucle.during.crisis.closure.actions.merge import merge_situations
 from boucle.during.crisis.closure.actions.situation import close_situation
-from boucle.during.crisis.models import Household, Shelter, Zone
+from boucle.during.crisis.models import Shelter, Stay, Zone
 from boucle.during.crisis.people.actions import mentions, stays
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.zones.actions import end_zone
@@ -75,7 +75,7 @@ def test_a_correction_is_the_cases_and_rehousing_checks_them_out(crew, recovery,
 
 
 def test_a_household_that_leaves_its_shelter_has_no_known_roof(crew, recovery):
-    register.set_presence(household=Household.objects.get(size=5), user=crew.mayor, is_present=False)
+    register.set_presence(household=Stay.objects.get(size=5), user=crew.mayor, is_present=False)
     households.follow_registers()
     assert recovery.files.get(files.match_roofless()).title == "Famille Exemple"
 

@@ -12,7 +12,7 @@ from boucle.before.dominos.models import PowerCut, Service
 from boucle.before.dominos.power_cut import queries
 from boucle.before.plans.models import Plan, StaffText
 from boucle.before.plans.sections import actions as sections_actions
-from boucle.before.town.models import Refuge, Stake
+from boucle.before.town.models import Refuge, Site
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
@@ -34,7 +34,7 @@ def plan() -> Plan:
     return made
 
 
-def add_site(plan: Plan, variety: str, name: str) -> Stake:
+def add_site(plan: Plan, variety: str, name: str) -> Site:
     return plan.sections.get(content="stakes").stakes.create(
         town=plan.territory, variety=variety, name=name, is_open=False
     )
@@ -45,7 +45,7 @@ def post(plan: Plan, route: str = "power_cut", **data: Any) -> Any:
 
 
 def answer(plan: Plan, **data: Any) -> Any:
-    sites = {f"generator_site-{each.pk}": data.pop(each.variety, "") for each in Stake.objects.filter(variety__in=data)}
+    sites = {f"generator_site-{each.pk}": data.pop(each.variety, "") for each in Site.objects.filter(variety__in=data)}
     return post(plan, "power_cut_questions", **{"duration": 1440, "water": "unknown", "radio": "no", **sites, **data})
 
 
@@ -152,8 +152,8 @@ def test_staff_reopen_the_same_result_from_the_list(plan: Plan) -> None:
 
 def test_the_result_follows_the_records_without_new_answers(plan: Plan) -> None:
     answer(plan)
-    Stake.objects.filter(pk=add_site(plan, "care", "Les Lilas").pk).update(people=64)
-    Stake.objects.filter(variety="school").update(is_retired=True)
+    Site.objects.filter(pk=add_site(plan, "care", "Les Lilas").pk).update(people=64)
+    Site.objects.filter(variety="school").update(is_retired=True)
     page = plan_pages.client_for(plan.created_by).get(url("power_cut", plan.slug))
     shown = " ".join(read_main(page).get("region", "Ce qui s’arrête").text.split())
     assert "Les Lilas supposé 64 personnes" in shown and "Les Tilleuls" in shown and "Jaurès" not in shown

@@ -17,7 +17,7 @@ from boucle.before.plans.importing import preview
 from boucle.before.plans.importing.engine import outline, personal_data, tables
 from boucle.before.plans.models import Attachment, Plan, StaffText
 from boucle.before.plans.sections import actions as sections_actions
-from boucle.before.town.models import Person, Refuge
+from boucle.before.town.models import Refuge, Role
 from boucle.foundation.core import clock
 from boucle.foundation.files.engine.documents import archives
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -74,7 +74,7 @@ def test_a_word_plan_is_imported_whole_and_publishing_it_shows_nobody(client: Cl
     plan = Plan.objects.get()
     assert not plan.is_public
     assert bytes(plan.attachments.get().content) == PLAN
-    assert [person.contact.name for person in Person.objects.all() if person.contact] == ["Anne Inventée", "Bob Fictif"]
+    assert [person.contact.name for person in Role.objects.all() if person.contact] == ["Anne Inventée", "Bob Fictif"]
     assert list(Refuge.objects.values_list("seats", "is_open")) == [(200, False), (40, False)]
     public = " ".join(f"{each} {each.contribution.text}" for each in plan.sections.all())
     everything = public + " ".join(StaffText.objects.values_list("text", flat=True))

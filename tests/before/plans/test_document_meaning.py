@@ -13,7 +13,7 @@ from boucle.before.plans.importing import preview
 from boucle.before.plans.models import Card, Plan, StaffText
 from boucle.before.plans.printing import content, parts
 from boucle.before.plans.sections import actions as sections_actions
-from boucle.before.town.models import Person, Refuge
+from boucle.before.town.models import Refuge, Role
 from boucle.foundation.documents.engine import render_markdown
 from tests import scenes
 from tests.before.plans.interview_helpers import draft_plan
@@ -55,7 +55,7 @@ def test_corrections_by_hand_apply_and_are_named():
     for kept in ("est le gymnase Nord", "≥ 4 m", "☐ oui ☑ non", "☑ oui ☐ non", "à compléter", "3. Ouvrir le gymnase"):
         assert kept in text
     assert not any(each in text for each in ("4471", "Cliquez", "Bruno"))
-    assert [each.contact.phone[-2:] for each in Person.objects.all()] == ["02", "04", "05", "06"]
+    assert [each.contact.phone[-2:] for each in Role.objects.all()] == ["02", "04", "05", "06"]
     assert [(each.seats, each.access[-3:]) for each in Refuge.objects.all()] == [(120, "oui"), (60, "non")]
 
 
@@ -83,7 +83,7 @@ def test_an_ordinary_plan_keeps_its_numbers_images_cards_and_bare_tables():
     cards = list(Card.objects.order_by("pk"))
     assert [len(card.steps) for card in cards] == [6, 4, 3]
     assert cards[0].steps[-1].startswith("Fin de la crise : Convoque")
-    services = Person.objects.filter(section__contribution__title="Services")
+    services = Role.objects.filter(section__contribution__title="Services")
     assert [each.public_phone[-2:] for each in services] == ["60", "17", "30"]
     assert list(Refuge.objects.values_list("seats", "beds")) == [(200, 60), (80, None)]
     flood = plan.sections.get(contribution__title="Risque inondation").contribution
@@ -125,7 +125,7 @@ def test_edits_to_an_export_are_read_and_lose_no_list(pcs):
         files = {name: opened.read(name) for name in opened.namelist()}
     edited = files["word/document.xml"].replace(b"Anne Roy", b"Eva Neuve").replace(b">Centres d", b">Coins d")
     copy, _client, _page = import_document(archive(files | {"word/document.xml": edited}), pcs.territory)
-    assert Person.objects.filter(section__plan=copy, contact__name="Eva Neuve").exists()
+    assert Role.objects.filter(section__plan=copy, contact__name="Eva Neuve").exists()
     assert "| Gymnase" in read_staff_text()
 
 

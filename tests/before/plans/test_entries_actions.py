@@ -14,7 +14,7 @@ from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import EntryChange, Section
 from boucle.before.town.enums import Content, EntryVerb, Ownership, StakeType
-from boucle.before.town.models import Entry, Person
+from boucle.before.town.models import Entry, Role
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.before.town.records.actions import ordering as entries_ordering
 from boucle.before.town.records.actions import verification as entries_verification
@@ -36,7 +36,7 @@ def person(of: Section, function: str, **fields: Any) -> Entry:
 
 
 def ranks(of: Section) -> list[tuple[str, int | None]]:
-    return list(Person.objects.filter(section=of).values_list("function", "rank"))
+    return list(Role.objects.filter(section=of).values_list("function", "rank"))
 
 
 def test_the_nine_types_are_all_there() -> None:
@@ -223,14 +223,14 @@ def test_whoever_is_given_a_rank_takes_the_place_and_the_others_follow(db: None)
     assert ranks(section) == [("Planification", 1), ("Bourgmestre", 2), ("Échevine", 3), ("Presse", None)]
     keeper = plans.manager(section.plan)
     entries_editing.remove_entry(
-        entry_set=plan_entries.find_set(Person.objects.get(function="Bourgmestre")),
-        entry=Person.objects.get(function="Bourgmestre"),
+        entry_set=plan_entries.find_set(Role.objects.get(function="Bourgmestre")),
+        entry=Role.objects.get(function="Bourgmestre"),
         user=keeper,
     )
     assert ranks(section) == [("Planification", 1), ("Échevine", 2), ("Presse", None)]
     entries_editing.update_entry(
-        entry_set=plan_entries.find_set(Person.objects.get(function="Presse")),
-        entry=Person.objects.get(function="Presse"),
+        entry_set=plan_entries.find_set(Role.objects.get(function="Presse")),
+        entry=Role.objects.get(function="Presse"),
         user=keeper,
         fields={"rank": 9},
     )

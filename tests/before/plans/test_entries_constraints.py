@@ -9,7 +9,7 @@ from boucle.before.plans.entries import types
 from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.models import EntryChange, Return
 from boucle.before.town.enums import NEVER_OPEN_STAKES, Content, Ownership
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.foundation.core import clock
 from tests.factories import plan_entries
 
@@ -52,7 +52,7 @@ def test_the_database_rejects_invalid_entries(content: Content, fields: dict[str
 def test_nobody_stands_in_for_themselves(db: None) -> None:
     person = plan_entries.entry(plan_entries.section(Content.DIRECTORY))
     with pytest.raises(IntegrityError, match="person_stands_in_for_another"), transaction.atomic():
-        Person.objects.filter(pk=person.pk).update(stands_in_for=person.pk)
+        Role.objects.filter(pk=person.pk).update(stands_in_for=person.pk)
 
 
 def test_a_form_key_creates_one_entry(db: None) -> None:

@@ -11,7 +11,7 @@ from django.urls import reverse
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.models import Plan
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Means
+from boucle.before.town.models import Equipment
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories import actions as territories_actions
@@ -61,7 +61,7 @@ def test_a_draft_and_a_private_plan_export_nothing_to_the_public(plan: Plan) -> 
     plan_entries.entry(plan_entries.section(Content.MEANS, of=closed), is_open=True)
     assert get("means_geojson", closed).status_code == 404
     assert get("neighbours", closed).status_code == 404
-    assert list(entries_queries.list_public_entries(Means, closed)) == []
+    assert list(entries_queries.list_public_entries(Equipment, closed)) == []
 
 
 @pytest.mark.parametrize("route", STAFF)

@@ -13,7 +13,7 @@ from boucle.before.plans.models import EntryChange, Section
 from boucle.before.town.enums import Content, Ownership
 from boucle.before.town.importing import engine, importer, publication
 from boucle.before.town.importing.row_parser import ParsedRow, RowParser
-from boucle.before.town.models import Means, Person, Refuge, Stake
+from boucle.before.town.models import Equipment, Refuge, Role, Site
 from boucle.foundation.files import Row
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
@@ -65,7 +65,7 @@ def test_a_corrected_list_changes_phones_and_quantities(db: None) -> None:
     means = plan_entries.section(Content.MEANS)
     reports = [run_import(means, f"Nom;Quantité\nLits de camp;{count}") for count in (10, 4, 4)]
     assert [outcomes(each) for each in reports] == [["new"], ["updated"], ["known"]]
-    assert Means.objects.get(section=means).quantity == 4
+    assert Equipment.objects.get(section=means).quantity == 4
 
 
 @scenes.scene
@@ -76,7 +76,7 @@ def section() -> Section:
 def test_a_directory_is_imported_with_its_order_and_its_people(section: Section) -> None:
     report = run_import(section, DIRECTORY)
     assert outcomes(report) == ["new", "new", "left_out", "left_out", "known"]
-    assert list(Person.objects.values_list("function", "rank")) == [("Bourgmestre", 1), ("Échevine", 2)]
+    assert list(Role.objects.values_list("function", "rank")) == [("Bourgmestre", 1), ("Échevine", 2)]
     assert sorted(Contact.objects.values_list("name", flat=True)) == ["Anne Inventée", "Bob Inventé"]
     assert [row.sentence != "" for row in report.rows] == [False, False, True, True, True]
     assert EntryChange.objects.filter(verb="added").count() == 2
@@ -97,17 +97,17 @@ def test_an_unambiguous_address_is_geocoded_and_no_other_is_rejected(db: None) -
 
 def test_a_reimport_creates_no_duplicates_and_a_dry_run_writes_nothing(section: Section) -> None:
     assert outcomes(run_import(section, DIRECTORY, is_dry_run=True)).count("new") == 2
-    assert Person.objects.count() == 0
+    assert Role.objects.count() == 0
     run_import(section, DIRECTORY)
     assert outcomes(run_import(section, DIRECTORY)).count("new") == 0
-    assert (Person.objects.count(), Contact.objects.count()) == (2, 2)
+    assert (Role.objects.count(), Contact.objects.count()) == (2, 2)
 
 
 def test_means_are_imported_as_private_and_an_unknown_kind_is_guessed_by_name(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
     report = run_import(section, MEANS)
     assert outcomes(report) == ["new"] * 3
-    assert list(Means.objects.values_list("name", "ownership", "minutes", "is_open")) == [
+    assert list(Equipment.objects.values_list("name", "ownership", "minutes", "is_open")) == [
         ("Groupe de 15 kVA", "own", 40, False),
         ("Tonne à eau", "private", 90, False),
         ("Camion", "own", None, False),
@@ -125,7 +125,7 @@ def test_choices_are_parsed_from_everyday_labels() -> None:
 def test_a_column_may_be_chosen(section: Section) -> None:
     chosen = {"Qui": "function", "Où": ""}
     run_import(section, "Qui,Où\nPompiers,Liège\n", columns=chosen)
-    assert list(Person.objects.values_list("function", "organisation")) == [("Pompiers", "")]
+    assert list(Role.objects.values_list("function", "organisation")) == [("Pompiers", "")]
 
 
 def test_an_unreadable_list_is_reported(section: Section) -> None:
@@ -150,14 +150,14 @@ def test_the_page_previews_lets_columns_be_chosen_then_imports(section: Section)
     address = reverse("plans:entries_import", args=[section.contribution.reference])
     file = SimpleUploadedFile("annuaire.csv", DIRECTORY.encode("cp1252"))
     tried = client.post(address, {"file": file})
-    assert (tried.status_code, Person.objects.count()) == (200, 0)
+    assert (tried.status_code, Role.objects.count()) == (200, 0)
     text = DIRECTORY
     chosen = {f"column_{place}": target for place, target in enumerate(["", "function", "", "", "", "", ""])}
     again = client.post(address, {"text": text, "try": "1", **chosen})
     assert again.context["report"].saved_count == 3  # without names two lines say "Bourgmestre"
     assert client.post(address, {"text": text, "go": "1", **chosen}).status_code == 200
     assert Contact.objects.count() == 0
-    assert sorted(Person.objects.values_list("function", flat=True)) == ["Bourgmestre", "Standard", "Échevine"]
+    assert sorted(Role.objects.values_list("function", flat=True)) == ["Bourgmestre", "Standard", "Échevine"]
     empty = client.post(address, {"pasted": " "})
     assert (empty.status_code, "Choisissez un fichier, ou collez une liste." in empty.content.decode()) == (422, True)
 
@@ -185,7 +185,7 @@ def test_means_without_numbers_or_kinds_are_all_imported(db: None) -> None:
     )
     assert outcomes(run_import(section, entered)) == ["new"] * 2
     assert outcomes(run_import(section, untyped)) == ["new"] * 4
-    assert list(Means.objects.order_by("position").values_list("variety", "quantity", "ownership")) == [
+    assert list(Equipment.objects.order_by("position").values_list("variety", "quantity", "ownership")) == [
         ("energy", 2, "own"),
         ("water", None, "own"),
         ("energy", 1, "own"),
@@ -193,7 +193,7 @@ def test_means_without_numbers_or_kinds_are_all_imported(db: None) -> None:
         ("machine", 1, "private"),
         ("lodging", 20, "own"),
     ]
-    tractor = Means.objects.get(variety="machine")
+    tractor = Equipment.objects.get(variety="machine")
     assert tractor.contact is not None and (tractor.contact.name, tractor.contact.phone) == ("", "06 12 34 56 20")
 
 
@@ -204,7 +204,7 @@ def test_stakes_are_recognised_by_their_everyday_names(db: None) -> None:
         "nom;type;adresse;personnes\nÉcole de Prayon;École;4 rue de l’École;180\nLes Tilleuls;EHPAD;12 rue A;64\n"
         "Les Écureuils;Crèche;1 place B;env. 30\nHome Saint-Joseph;Maison de repos;2 rue Haute;1.200\n",
     )
-    assert list(Stake.objects.order_by("position").values_list("variety", "people")) == [
+    assert list(Site.objects.order_by("position").values_list("variety", "people")) == [
         ("school", 180), ("care", 64), ("school", 30), ("care", 1200),
     ]  # fmt: skip
     assert [row.sentence for row in report.rows] == [
@@ -219,7 +219,7 @@ def test_a_doubtful_phone_number_is_noted_and_costs_no_row(db: None) -> None:
     text = "Fonction;Tél fixe;Portable\nMaire;04 65;voir sa fille\nGarde;0465710001/0465710002/0465710003;\n"
     report = run_import(plan_entries.section(Content.DIRECTORY), text)
     assert outcomes(report) == ["new"] * 2 and all("Vérifiez le numéro" in row.sentence for row in report.rows)
-    assert {person.public_phone for person in Person.objects.all()} == {"04 65", "0465710001, 0465710002"}
+    assert {person.public_phone for person in Role.objects.all()} == {"04 65", "0465710001, 0465710002"}
     assert Contact.objects.get().phone == "voir sa fille"
 
 
@@ -227,8 +227,8 @@ def test_a_deputy_is_linked_by_name_and_an_unknown_principal_is_reported(section
     text = "Nom;Fonction;Remplace\nBéa Roux;Logistique;\nCarl Petit;Adjoint;ROUX Bea\nGil Morel;Police;Inconnu\n"
     for is_dry_run in (True, False):
         (note,) = run_import(section, text, is_dry_run=is_dry_run).notes
-        assert "Police" in note and "Inconnu" in note and Person.objects.exists() is not is_dry_run
-    assert Person.objects.get(function="Adjoint").stands_in_for.function == "Logistique"
+        assert "Police" in note and "Inconnu" in note and Role.objects.exists() is not is_dry_run
+    assert Role.objects.get(function="Adjoint").stands_in_for.function == "Logistique"
 
 
 def test_a_town_hall_directory_is_imported_with_names_numbers_and_deputies(section: Section) -> None:
@@ -239,7 +239,7 @@ def test_a_town_hall_directory_is_imported_with_names_numbers_and_deputies(secti
         "Chef du centre de secours;;;18;;;\n"
     )
     assert outcomes(run_import(section, text)) == ["new"] * 3
-    people = Person.objects.order_by("position").select_related("contact", "stands_in_for")
+    people = Role.objects.order_by("position").select_related("contact", "stands_in_for")
     assert [(str(one), one.public_phone, str(one.stands_in_for or "")) for one in people] == [
         ("Maire", "04 74 35 00 01", ""),
         ("1er adjoint, sécurité", "", "Maire"),
@@ -261,7 +261,7 @@ def test_a_workbook_is_imported_and_the_default_kind_can_be_chosen(db: None) -> 
     assert (tried.context["report"].saved_count, tried.context["report"].default_type) == (2, "other")
     sent = {**tried.context["carried"], "go": "1", "column_0": "name", "column_1": "quantity", "variety": "people"}
     assert client.post(address, sent).status_code == 200
-    assert list(Means.objects.order_by("position").values_list("name", "variety", "quantity")) == [
+    assert list(Equipment.objects.order_by("position").values_list("name", "variety", "quantity")) == [
         ("Groupe électrogène", "energy", 2),
         ("Bidule", "people", None),
     ]
@@ -301,7 +301,7 @@ def test_a_deputy_column_adds_entries_and_numbers_beside_a_name_are_private(sect
             one.contact and (one.contact.name, one.contact.phone),
             str(one.stands_in_for or ""),
         )
-        for one in Person.objects.all()
+        for one in Role.objects.all()
     ] == [
         (1, "", ("Anne Roy", "06 39 98 00 01"), ""),
         (2, "", ("Luc Petit", "06 39 98 00 03"), ""),
@@ -316,7 +316,7 @@ def test_an_inventory_keeps_its_packs_and_remarks(db: None) -> None:
     text = "Matériel;Quantité;Observations\nBarrières;2 x 25;\nSacs de sable;3 lots de 50;\n"
     text += "Générateur;1;en panne, voir Paul\n"
     run_import(section, text)
-    assert list(Means.objects.order_by("position").values_list("name", "variety", "quantity")) == [
+    assert list(Equipment.objects.order_by("position").values_list("name", "variety", "quantity")) == [
         ("Barrières", "sign", 50),
         ("Sacs de sable", "sign", 150),
         ("Générateur · en panne", "energy", 1),
@@ -349,7 +349,7 @@ def test_refuges_missing_from_a_new_version_are_named(db: None) -> None:
 def test_units_in_cells_and_headers_are_respected(db: None) -> None:
     text = "Matériel;Quantité;Unité;Délai (heures)\nSel;5;tonnes;2\nCamion;2;;45 min\n"
     run_import(plan_entries.section(Content.MEANS), text)
-    assert list(Means.objects.values_list("name", "quantity", "minutes")) == [
+    assert list(Equipment.objects.values_list("name", "quantity", "minutes")) == [
         ("Sel · 5 tonnes", None, 120),
         ("Camion", 2, 45),
     ]
@@ -381,8 +381,8 @@ def test_a_secret_address_is_refused_publication_but_a_confidential_service_is_n
 def test_a_dated_quantity_pairs_an_immediate_delay_and_a_sold_vehicle_are_read(db: None) -> None:
     text = "Matériel;Quantité 2026;Quantité 2024;Délai;État\nTalkies;4 paires;1;immédiat;\nMinibus;1;2;;vendu\n"
     report = run_import(plan_entries.section(Content.MEANS), text)
-    assert Means.objects.get(name="Talkies · 4 paires").minutes == 0
-    assert Means.objects.get(name__startswith="Minibus").quantity == 1
+    assert Equipment.objects.get(name="Talkies · 4 paires").minutes == 0
+    assert Equipment.objects.get(name__startswith="Minibus").quantity == 1
     assert "sa place dans le plan" in report.rows[1].sentence
 
 

@@ -5,7 +5,7 @@ from lxml import html
 
 from boucle.before.town.enums import Content
 from boucle.before.town.importing import engine
-from boucle.before.town.models import Means, Refuge, Stake
+from boucle.before.town.models import Equipment, Refuge, Site
 from tests import import_pages
 from tests.before.plans.entries_import_form_helpers import preview
 from tests.before.plans.entries_import_helpers import run_import
@@ -36,14 +36,14 @@ def test_positions_and_ticks_are_kept_and_a_cancelled_tick_is_reported(client, d
 def test_units_and_partial_states_join_the_name(db):
     text = "Matériel;Qté;Unité;État\nSacs de sable;3;palettes;\nPompe;2;pièces;1 HS\nSel;4;godets;"
     run_import(plan_entries.section(Content.MEANS), text)
-    saved = set(Means.objects.values_list("name", "quantity"))
+    saved = set(Equipment.objects.values_list("name", "quantity"))
     assert saved == {("Sacs de sable · 3 palettes", None), ("Pompe · 1 HS", 2), ("Sel · 4 godets", None)}
 
 
 def test_headcounts_directors_and_unnamed_phone_columns_are_read(db):
     text = "Nom;Effectif jour;Effectif nuit;Directeur;Domicile\nInternat du lycée;40;95;Mme Pichon;04 65 71 20 01"
     run_import(plan_entries.section(Content.STAKES), text)
-    stake = Stake.objects.get()
+    stake = Site.objects.get()
     assert (stake.people, stake.contact.name, stake.contact.phone) == (95, "Mme Pichon", "04 65 71 20 01")
 
 

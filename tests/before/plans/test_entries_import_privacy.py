@@ -4,7 +4,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Means, Refuge, Stake
+from boucle.before.town.models import Equipment, Refuge, Site
 from tests.before.plans.entries_import_helpers import outcomes, run_import
 from tests.factories import plan_entries, plans
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
@@ -35,9 +35,9 @@ def test_an_import_never_publishes_a_need(db):
     section = plan_entries.section(Content.STAKES)
     text = "Établissement;Type;Besoins\nFerme Gasc;Élevage;épouse dialysée\nStation;priority;\nÉcole du Thier;École;"
     import_ticking_all(section, text)
-    assert list_public(Stake) == ["École du Thier"]
+    assert list_public(Site) == ["École du Thier"]
     import_ticking_all(section, f"{text}un élève sous oxygène")
-    assert not list_public(Stake)
+    assert not list_public(Site)
 
 
 def test_the_preview_publishes_only_the_ticked_values(client, db):
@@ -60,4 +60,4 @@ def test_the_preview_publishes_only_the_ticked_values(client, db):
 def test_an_unclear_count_is_quoted_and_an_unknown_holder_is_private(db):
     text = "Matériel;Quantité;Détenteur\nBarnum;2 dont 1 HS;Comité des fêtes\n"
     assert "2 dont 1 HS" in run_import(plan_entries.section(Content.MEANS), text).rows[0].sentence
-    assert list(Means.objects.values_list("quantity", "ownership")) == [(None, "private")]
+    assert list(Equipment.objects.values_list("quantity", "ownership")) == [(None, "private")]

@@ -6,7 +6,7 @@ from pytest_django.live_server_helper import LiveServer
 
 from boucle.before.plans.models import Plan
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.foundation.territories import actions as territories_actions
 from tests.before.plans.entries_journey_helpers import sign_in
 from tests.factories import contributions, plan_entries, plans
@@ -55,7 +55,7 @@ def look(page: Page) -> None:
 def dial(page: Page) -> None:
     page.locator("summary", has_text="Actions : Zone de secours").click()
     page.get_by_role("button", name="Monter : Zone de secours").click()
-    assert list(Person.objects.values_list("function", "rank"))[:2] == [("Zone de secours", 1), ("Bourgmestre", 2)]
+    assert list(Role.objects.values_list("function", "rank"))[:2] == [("Zone de secours", 1), ("Bourgmestre", 2)]
     page.get_by_role("button", name="Tout marquer comme vérifié").click()
     page.get_by_role("button", name="Enregistrer la vérification des contacts").click()
     expect(page.get_by_role("status")).to_contain_text("La vérification des contacts est enregistrée")
@@ -69,7 +69,7 @@ def dial(page: Page) -> None:
     axe.assert_accessible(page)
     page.get_by_role("button", name="Oui, la retirer").click()
     expect(page.get_by_role("status")).to_contain_text("est retiré")
-    assert Person.objects.count() == 2
+    assert Role.objects.count() == 2
 
 
 def walk(page: Page, live_server: LiveServer, plan: Plan) -> None:

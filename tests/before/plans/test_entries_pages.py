@@ -13,7 +13,7 @@ from django.urls import reverse
 from boucle.before.plans.entries import access, types
 from boucle.before.plans.models import Message, Milestone, Plan, Section
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Entry, Person
+from boucle.before.town.models import Entry, Role
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.foundation.accounts.models import User
 from tests import scenes
@@ -299,7 +299,7 @@ def test_save_and_add_another_returns_an_empty_form(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     response = manager_client(section).post(section_url(section, "entry_add"), {**SENT[Content.DIRECTORY], "more": "1"})
     assert response["Location"] == section_url(section, "entry_add")
-    assert Person.objects.count() == 1
+    assert Role.objects.count() == 1
 
 
 @pytest.mark.parametrize("content", LISTS)

@@ -9,7 +9,7 @@ from django.urls import reverse
 from boucle.before.plans.entries import access, types
 from boucle.before.plans.models import Section
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -94,7 +94,7 @@ def test_exporting_people_requires_the_export_right_and_is_logged(db: None) -> N
     section = plan_entries.section(Content.DIRECTORY)
     plan_entries.entry(section, contact=plan_entries.SOMEBODY)
     with pytest.raises(ForbiddenError):
-        access.export_entries(model=Person, plan=section.plan, reader=accounts.referent(section.plan.territory))
+        access.export_entries(model=Role, plan=section.plan, reader=accounts.referent(section.plan.territory))
     keeper = plans.manager(section.plan)
-    assert len(access.export_entries(model=Person, plan=section.plan, reader=keeper)) == 1
+    assert len(access.export_entries(model=Role, plan=section.plan, reader=keeper)) == 1
     assert [reading.reader for reading in ContactReading.objects.all()] == [keeper]

@@ -8,7 +8,7 @@ from django.utils import translation
 from boucle.before.plans.entries import queries
 from boucle.before.town.enums import Content
 from boucle.before.town.importing import engine, importer
-from boucle.before.town.models import Means, Refuge
+from boucle.before.town.models import Equipment, Refuge
 from boucle.foundation.files.engine import csv_text
 from boucle.foundation.lifecycle.models import ContactReading
 from tests import scenes
@@ -41,8 +41,11 @@ def test_means_that_differ_in_an_unread_column_stay_apart(db):
     rows = "Minibus;AB-123-CD;\nMinibus;EF-456-GH;\nMinibus;EF-456-GH;\nCamion;;bleu\nCamion;;vert\n"
     for text in (rows, rows, "Minibus;EF-456-GH;\n"):
         run_import(section, header + text)
-    names = set(Means.objects.values_list("name", flat=True))
-    assert (names, Means.objects.count()) == ({"Minibus (AB-123-CD)", "Minibus (EF-456-GH)", "Camion", "Camion (2)"}, 4)
+    names = set(Equipment.objects.values_list("name", flat=True))
+    assert (names, Equipment.objects.count()) == (
+        {"Minibus (AB-123-CD)", "Minibus (EF-456-GH)", "Camion", "Camion (2)"},
+        4,
+    )
 
 
 def test_a_shop_sign_is_a_name_and_pupils_are_a_headcount():
@@ -57,18 +60,18 @@ def test_a_corrected_amount_or_condition_is_applied(db):
     run_import(section, f"{header}Sable;2,5;tonnes;\nTractopelle;1;;en panne\nPompe;1;;en panne")
     for expected in (["updated", "updated", "known"], ["known"] * 3):
         assert outcomes(run_import(section, f"{header}Sable;4;tonnes;\nTractopelle;1;;bon\nPompe;1;;")) == expected
-    stored = dict(Means.objects.values_list("name", "variety"))
+    stored = dict(Equipment.objects.values_list("name", "variety"))
     assert stored == {"Sable · 4 tonnes": "other", "Tractopelle": "machine", "Pompe · en panne": "water"}
 
 
 def test_a_stock_of_zero_is_kept_and_a_count_of_pupils_is_recognised(db):
     section = plan_entries.section(Content.MEANS)
     run_import(section, "Matériel;Quantité\nSacs de sable;0")
-    assert list(Means.objects.values_list("name", "quantity")) == [("Sacs de sable · 0 en stock", None)]
+    assert list(Equipment.objects.values_list("name", "quantity")) == [("Sacs de sable · 0 en stock", None)]
     run_import(section, "Matériel;Quantité\nSacs de sable;40")
-    assert list(Means.objects.values_list("name", "quantity")) == [("Sacs de sable", 40)]
+    assert list(Equipment.objects.values_list("name", "quantity")) == [("Sacs de sable", 40)]
     run_import(section, "Matériel;Quantité\nSacs de sable;0")
-    assert list(Means.objects.values_list("name", "quantity")) == [("Sacs de sable · 0 en stock", None)]
+    assert list(Equipment.objects.values_list("name", "quantity")) == [("Sacs de sable · 0 en stock", None)]
     assert engine.guess_column_mapping(["Nb élèves / résidents"], Content.STAKES) == {"Nb élèves / résidents": "people"}
 
 
@@ -132,7 +135,7 @@ def test_none_left_is_zero_and_a_new_person_inherits_no_phone(db):
     section, header = plan_entries.section(Content.MEANS), "Désignation;Quantité;Responsable;Téléphone\n"
     run_import(section, f"{header}Pelles;12;Jean Cam;06 39 98 00 02")
     run_import(section, f"{header}Pelles;néant;Luc Morvan;")
-    stored = Means.objects.values_list("name", "quantity", "contact__name", "contact__phone").get()
+    stored = Equipment.objects.values_list("name", "quantity", "contact__name", "contact__phone").get()
     assert stored == ("Pelles · 0 en stock", None, "Luc Morvan", "")
 
 
@@ -156,7 +159,7 @@ def test_a_workbook_keeps_its_line_numbers_once_converted():
 def test_a_merged_quantity_counts_once_and_a_repeated_row_quotes_its_own(db):
     lines = [["Matériel", "Quantité", "Lieu"], ["Tables", 40, "Cave"], ["Bancs", "", "Cave"], ["Tables", 7, "Cave"]]
     report = run_import(plan_entries.section(Content.MEANS), write_xlsx({"Moyens": lines}, ["B2:B3"]))
-    assert dict(Means.objects.values_list("name", "quantity")) == {"Tables": 40, "Bancs": None}
+    assert dict(Equipment.objects.values_list("name", "quantity")) == {"Tables": 40, "Bancs": None}
     assert "fusionnée" in report.rows[1].sentence and "Quantité : 7" in report.rows[2].sentence
 
 

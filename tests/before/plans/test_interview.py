@@ -18,7 +18,7 @@ from boucle.before.plans.law import checklists, coverage
 from boucle.before.plans.models import Card, Interview, Message, Plan, Section
 from boucle.before.plans.printing import content, documents, packs, parts
 from boucle.before.plans.sections import actions as sections_actions
-from boucle.before.town.models import Person, Refuge, Risk
+from boucle.before.town.models import Refuge, Risk, Role
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.during.crisis.team import engine as team_engine
 from boucle.foundation.accounts.models import User
@@ -68,9 +68,9 @@ def test_the_interview_ticks_known_risks_resumes_and_is_purged_when_abandoned() 
 
 def test_a_french_draft_is_private_and_has_no_belgian_role(pcs: Plan) -> None:
     assert sorted(Plan.objects.filter(opened_at=None).values_list("regimes__code", flat=True)) == ["pcs"]
-    assert not Interview.objects.exists() and not Person.objects.exclude(discipline="").exists()
+    assert not Interview.objects.exists() and not Role.objects.exclude(discipline="").exists()
     assert Risk.objects.filter(label="Séisme").get().sections.count() == 1
-    assert Person.objects.get(stands_in_for__isnull=False).stands_in_for.function == "Maire"
+    assert Role.objects.get(stands_in_for__isnull=False).stands_in_for.function == "Maire"
     client, reference = plan_pages.client_for(pcs.created_by), pcs.sections.get(content="cards").contribution.reference
     assert not re.search(r"\bD4\b", client.get(f"/s/{reference}/write/").text)  # a random token may hold it
     assert [sms.measure_message(message.text).texts for message in Message.objects.all()] == [1] * 18
@@ -221,7 +221,7 @@ def test_the_interview_completes_an_imported_plan_without_asking_twice(old_plan:
     assert plan.sections.filter(content__in=["directory", "refuges", "means"]).count() == 3
     assert sorted(Refuge.objects.values_list("name", "is_open")) == [("Gymnase", False)]
     assert client.get(f"/t/{plan.territory.slug}/town/").context["has_only_private_shelters"]
-    mayor = Person.objects.get(contact__name="Anne Roy")
+    mayor = Role.objects.get(contact__name="Anne Roy")
     assert (mayor.function, mayor.rank, mayor.deputies.get().contact.name) == ("Maire", 1, "Paul Gay")
     assert "Compléter le plan" not in client.get(f"/plans/{plan.slug}/").text
     whole = content.load_plan_content(plan, is_staff=True)

@@ -1,7 +1,7 @@
 """The questionnaire accepts whatever the town's directory holds."""
 
 from boucle.before.plans.interview import model_text
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from tests.before.plans.interview_helpers import answer, open_town
 from tests.factories import plan_pages
 
@@ -20,6 +20,6 @@ def test_a_member_of_the_team_keeps_three_numbers(db):
     answer(client, place, "places", meeting="Salle du conseil", shelter1_name="Gymnase")
     answer(client, place, "equipment", channels=["door"])
     answer(client, place, "contacts")
-    assert Person.objects.filter(contact__phone=NUMBERS).exists()
+    assert Role.objects.filter(contact__phone=NUMBERS).exists()
     user.refresh_from_db()
     assert len(user.phone) <= user._meta.get_field("phone").max_length

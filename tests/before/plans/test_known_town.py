@@ -21,7 +21,7 @@ from boucle.before.plans.leaflet.document import build_document
 from boucle.before.plans.leaflet.queries import get_leaflet
 from boucle.before.plans.models import Message, Plan
 from boucle.before.town.importing.risk_import import GASPAR_CODES, resolve_risk_code
-from boucle.before.town.models import Disaster, HazardZone, Person, Refuge, Risk, Stake
+from boucle.before.town.models import Disaster, HazardZone, Refuge, Risk, Role, Site
 from boucle.before.town.records.actions import editing
 from boucle.before.town.records.sets import TownEntries
 from boucle.during.crisis.alerts.engine import phrases
@@ -61,10 +61,10 @@ def pcs() -> Plan:
     place, user = open_town("FR")
     Territory.objects.filter(pk=place.pk).update(population=987)
     list_officially(place, "11 18")
-    record(place, user, Stake, name="École des Tilleuls", variety="school", lat=45.732, lon=4.902)
+    record(place, user, Site, name="École des Tilleuls", variety="school", lat=45.732, lon=4.902)
     record(place, user, Refuge, name="Gymnase", address="2 rue Haute", lat=45.734, lon=4.901)
-    record(place, user, Person, function="Mairie", public_phone=HALL)
-    record(place, user, Person, function="Peloton de gendarmerie du Pont", public_phone="04 65 71 00 21")
+    record(place, user, Role, function="Mairie", public_phone=HALL)
+    record(place, user, Role, function="Peloton de gendarmerie du Pont", public_phone="04 65 71 00 21")
     HazardZone.objects.create(town=place, name="Crue centennale", hazard="flood", geometry=ZONE, is_public=True)
     for year in (*range(1983, 2021), 2020):  # two orders recognise the last flood
         day = date(year, 9, 8)
@@ -160,7 +160,7 @@ def test_the_questionnaire_shows_what_the_records_hold(pcs):
 
 
 def test_a_number_that_comes_late_joins_the_plan(pcs):
-    record(pcs.territory, pcs.created_by, Person, function="Préfecture", public_phone="04 65 71 00 22")
+    record(pcs.territory, pcs.created_by, Role, function="Préfecture", public_phone="04 65 71 00 22")
     directory = pcs.sections.get(content="directory")
     assert [each.public_phone for each in directory.persons.filter(function__startswith="Préf")] == ["04 65 71 00 22"]
 

@@ -22,7 +22,7 @@ from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Content
 from boucle.before.town.exposure.census import Census
-from boucle.before.town.models import Entry, Finding, Means, Refuge, Risk
+from boucle.before.town.models import Entry, Equipment, Finding, Refuge, Risk
 from boucle.before.town.records.actions import editing
 from boucle.before.town.records.sets import TownEntries
 from boucle.during.crisis.zones.impact import Impact
@@ -233,7 +233,7 @@ def test_sharing_a_plan_gives_a_neighbours_crisis_room_no_private_row(site: Host
     plan_entries.section(Content.MEANS, plan)
     plan_entries.entry(plan_entries.section(Content.STAKES, plan), KEYHOLDER, name="Stade", is_open=True)
     assert plan.sections.filter(means__name="Tracteur privé", stakes=None).exists()
-    assert not presets.select_usable_entries(Means, site.limonest.place).filter(name="Tracteur privé").exists()
+    assert not presets.select_usable_entries(Equipment, site.limonest.place).filter(name="Tracteur privé").exists()
     room = SimpleNamespace(_granting=[site.limonest.place.pk])
     assert [(each.name, each.contact) for each in Impact.list_sites(room)] == [("Stade", None)]
 

@@ -11,7 +11,7 @@ from boucle.before.plans.importing.engine.outline import Chapter
 from boucle.before.plans.importing.preview import Preview
 from boucle.before.plans.interview.draft import Draft
 from boucle.before.plans.models import Card, Interview, Measure, Plan
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.commons.moderation.actions import situation
 from boucle.foundation.accounts import actions as accounts_actions
@@ -70,8 +70,8 @@ def test_a_member_whom_the_plan_names_is_called_once_on_the_directorys_number(is
     assert User.objects.get(pk=mayor.pk).phone == "06 39 98 10 01"
     moved = ContactDetails(name="Hélène Le Goff", phone="0639981009")
     entries_editing.update_entry(
-        entry_set=plan_entries.find_set(Person.objects.get(function="Maire")),
-        entry=Person.objects.get(function="Maire"),
+        entry_set=plan_entries.find_set(Role.objects.get(function="Maire")),
+        entry=Role.objects.get(function="Maire"),
         user=user,
         fields={},
         contact=moved,
@@ -98,7 +98,7 @@ def test_the_plans_people_are_invited_without_retyping(settings, django_capture_
         data = {"name": "Marc Tanguy", "email": "mt@exemple.fr", "post": "referent", "territory": place.slug}
         client.post("/account/invite/", data)
     assert "Inviter Marc Tanguy" not in client.get("/account/invite/").text
-    assert Person.objects.get(function="Logistique").contact.email == "mt@exemple.fr" and OutgoingEmail.objects.exists()
+    assert Role.objects.get(function="Logistique").contact.email == "mt@exemple.fr" and OutgoingEmail.objects.exists()
     link = accounts_queries.build_fallback_link(Invitation.objects.get())
     assert Client().get(link).context["form"].initial == {"name": "Marc Tanguy", "phone": "06 39 98 10 05"}
     Client().post(link, {"name": "Marc Tanguy", "password": accounts.PASSWORD})

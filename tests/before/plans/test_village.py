@@ -18,7 +18,7 @@ from boucle.before.plans.leaflet.queries import get_leaflet
 from boucle.before.plans.models import AdoptedCopy, Message, Plan
 from boucle.before.plans.printing import content, documents, packs
 from boucle.before.plans.sections import actions as sections_actions
-from boucle.before.town.models import Means, Person, Stake
+from boucle.before.town.models import Equipment, Role, Site
 from boucle.before.town.records.actions import editing
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.lifecycle.models import Contribution
@@ -77,8 +77,8 @@ def adopt(plan: Plan) -> None:
 
 def change_barriers(plan: Plan, quantity: int) -> None:
     editing.update_entry(
-        entry_set=plan_entries.find_set(Means.objects.get()),
-        entry=Means.objects.get(),
+        entry_set=plan_entries.find_set(Equipment.objects.get()),
+        entry=Equipment.objects.get(),
         user=plan.created_by,
         fields={"quantity": quantity},
     )
@@ -94,8 +94,8 @@ def test_each_section_says_what_it_holds_and_lacks(pcs: Plan) -> None:
     assert read_section_line(pcs, "Annuaire de crise").endswith(f"6 contacts sans numéro · {gaps}")
     with clock.freeze(clock.now() + timedelta(days=370)):
         assert "3 numéros à confirmer" in read_section_line(pcs, "Annuaire de crise")
-    Person.objects.update(checked_on=clock.today())
-    Person.objects.filter(function__startswith="Préfecture").update(checked_on=clock.today() - timedelta(days=367))
+    Role.objects.update(checked_on=clock.today())
+    Role.objects.filter(function__startswith="Préfecture").update(checked_on=clock.today() - timedelta(days=367))
     assert read_section_line(pcs, "Annuaire de crise").endswith(f"1 numéro à confirmer · {gaps}")
     sections_actions.approve_section(section=pcs.sections.get(content="means"), user=pcs.created_by)
     assert read_section_line(pcs, "Moyens matériels") == "1 moyen"
@@ -150,8 +150,8 @@ def test_a_published_revision_is_a_change(pcs: Plan) -> None:
 def test_adopting_freezes_a_copy_without_personal_data_for_staff_only(pcs: Plan) -> None:
     adopt(pcs)
     editing.update_entry(
-        entry_set=plan_entries.find_set(Means.objects.get()),
-        entry=Means.objects.get(),
+        entry_set=plan_entries.find_set(Equipment.objects.get()),
+        entry=Equipment.objects.get(),
         user=pcs.created_by,
         fields={"name": "Ganivelles"},
     )
@@ -174,7 +174,7 @@ def test_a_pack_lists_the_services_and_sites_of_its_role(pcs: Plan) -> None:
         text = " ".join(read_pdf(get(pcs, path)))
         assert [name for name, (_type, phone) in SITES.items() if name not in text or phone[1:] not in text] == []
         assert "Registre des personnes" not in text
-    numbers = {stake.contact for stake in Stake.objects.filter(name__in=SITES)}
+    numbers = {stake.contact for stake in Site.objects.filter(name__in=SITES)}
     assert numbers <= set(build_pack(pcs, "Information").contacts)
 
 

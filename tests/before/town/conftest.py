@@ -9,7 +9,7 @@ from django.urls import reverse
 from boucle.before.plans.leaflet.content import build_content
 from boucle.before.plans.leaflet.queries import get_leaflet
 from boucle.before.plans.models import Plan
-from boucle.before.town.models import Holder, Person
+from boucle.before.town.models import Holder, Role
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -77,8 +77,8 @@ class Village:
     def edit(self, content, record, **changes):
         return self.submit(self.url("edit", content, record.pk), **changes)
 
-    def role(self, function) -> Person:
-        return Person.objects.get(town=self.place, function__startswith=function, stands_in_for=None)
+    def role(self, function) -> Role:
+        return Role.objects.get(town=self.place, function__startswith=function, stands_in_for=None)
 
     def holder(self, name) -> Holder:
         return Holder.objects.get(town=self.place, contact__name=name)

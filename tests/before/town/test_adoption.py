@@ -16,7 +16,7 @@ from boucle.before.plans.models import Interview, Leaflet, Plan
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections.command_posts import list_command_posts
 from boucle.before.town.checks import actions as checks_actions
-from boucle.before.town.models import HazardZone, Holder, Person, Refuge, Stake
+from boucle.before.town.models import HazardZone, Holder, Refuge, Role, Site
 from boucle.before.town.records.actions import accounts as links
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -37,7 +37,7 @@ def test_six_submissions_adopt_a_private_plan_and_publish_only_its_leaflet(empty
     village, visitor = empty_village, Client()
     roles = ANSWERS["roles"] | {"deputy-contact_name": "Eva Blanc", "deputy-contact_phone": "06 39 98 00 06"}
     village.answer(ANSWERS | {"roles": roles, "places": ANSWERS["places"] | {"shelter2-name": "Gymnase"}})
-    assert len(ANSWERS) == 5 and Person.objects.exclude(contact=None).count() == Person.objects.count() == 7
+    assert len(ANSWERS) == 5 and Role.objects.exclude(contact=None).count() == Role.objects.count() == 7
     assert adopt(village).status_code == 302
     plan, home = Plan.objects.get(), f"/t/{village.place.slug}/"
     assert not any(
@@ -78,7 +78,7 @@ def test_a_year_later_there_is_one_deadline_and_one_button(village):
 
 
 def test_the_command_post_is_an_exposed_place_and_the_call_out_names_it(village):
-    Stake.objects.filter(variety="post").update(lat=45.731, lon=4.909)
+    Site.objects.filter(variety="post").update(lat=45.731, lon=4.909)
     ring = [[4.905, 45.73], [4.91, 45.73], [4.91, 45.736], [4.905, 45.73]]
     HazardZone.objects.create(
         town=village.place, name="Crue", hazard="flood", geometry={"type": "MultiPolygon", "coordinates": [[ring]]}
@@ -99,7 +99,7 @@ def test_roles_sent_twice_keep_their_numbers(empty_village):
     url = empty_village.step("roles")
     data = empty_village.fill(url, **ANSWERS["roles"])
     assert [empty_village.client.post(url, data).status_code for _ in range(2)] == [302, 302]
-    assert (Holder.objects.count(), Person.objects.filter(contact__phone__gt="").count()) == (3, 6)
+    assert (Holder.objects.count(), Role.objects.filter(contact__phone__gt="").count()) == (3, 6)
 
 
 def test_a_stale_step_undoes_nothing_and_saves_nothing(village):
@@ -108,7 +108,7 @@ def test_a_stale_step_undoes_nothing_and_saves_nothing(village):
     village.edit("directory", village.role("Maire"), contact_phone="06 39 98 00 77")
     page = village.client.post(url, stale)
     assert page.status_code == 422 and "06 39 98 00 77" in page.text and "Eva Blanc" in page.text
-    assert Person.objects.count() == 6
+    assert Role.objects.count() == 6
 
 
 def test_an_interview_left_by_an_earlier_release_resumes_with_its_answers(empty_village):
@@ -131,7 +131,7 @@ def test_an_old_spreadsheet_keeps_an_own_correction_but_may_name_a_successor(vil
     run_import(directory, "Fonction;Nom;Portable\nMaire;Odile Ferrand;06 39 98 00 01\n")
     assert village.role("Maire").contact.phone == own.phone
     run_import(directory, "Fonction;Nom;Portable\nMaire;Luc Roy;06 39 98 00 05\n")
-    assert Person.objects.filter(function="Maire", contact__name="Luc Roy").exists()
+    assert Role.objects.filter(function="Maire", contact__name="Luc Roy").exists()
 
 
 def test_staff_say_whose_account_it_is_and_nothing_guesses_again(village):
@@ -146,7 +146,7 @@ def test_staff_say_whose_account_it_is_and_nothing_guesses_again(village):
 
 def test_the_upgrade_keeps_a_dicrims_text_and_publishes_nothing_new(village):
     Leaflet.objects.all().delete()
-    Stake.objects.filter(variety="post").delete()
+    Site.objects.filter(variety="post").delete()
     text = "- **Lieu de réunion** : Salle du conseil\n- **Lieu de repli** : [à compléter]"
     sections_actions.add_section(plan=village.plan, user=village.user, title="PCC", text=text)
     old = plans.plan(village.place, user=village.user)

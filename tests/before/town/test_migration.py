@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 from django.db import connection
 
-from boucle.before.town.models import HazardZone, Holder, Person, Refuge
+from boucle.before.town.models import HazardZone, Holder, Refuge, Role
 from boucle.before.town.review import queries
 from boucle.foundation.server.backups import archive, staging, upgrade
 from tests.conftest import SHARED
@@ -50,7 +50,7 @@ def test_exact_duplicates_are_merged_and_similar_ones_are_listed(tmp_path, setti
         upgrade.upgrade_database(lambda line: None)
         merged, different = Refuge.objects.order_by("pk")
         assert (merged.sections.count(), different.seats) == (2, 7)
-        first, second, third = Person.objects.filter(contact__name="Inès Morel").order_by("function")
+        first, second, third = Role.objects.filter(contact__name="Inès Morel").order_by("function")
         assert first.contact == second.contact != third.contact
         assert set(Holder.objects.values_list("contact__keep_until", flat=True)) == {date.max}
         assert {each.name for each in queries.list_doubts(merged.town)} >= {"Inès Morel", merged.name}

@@ -6,7 +6,7 @@ from django.urls import reverse
 from boucle.before.plans.activation import recipients
 from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Message, Plan
-from boucle.before.town.models import Person, Refuge, Risk, Stake
+from boucle.before.town.models import Refuge, Risk, Role, Site
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.addresses import actions as addresses_actions
 from boucle.foundation.territories.models import KnownRisk
@@ -21,11 +21,11 @@ def list_shelters(plan):
 
 
 def list_numbers(village, name):
-    return list(Person.objects.filter(town=village.place, contact__name=name).values_list("contact__phone", flat=True))
+    return list(Role.objects.filter(town=village.place, contact__name=name).values_list("contact__phone", flat=True))
 
 
 def test_a_number_is_changed_once_for_three_roles_and_a_successor_takes_one_role(village) -> None:
-    first, second, _third = Person.objects.filter(contact__name=INES)
+    first, second, _third = Role.objects.filter(contact__name=INES)
     village.edit("directory", first, contact_phone="06 39 98 00 22")
     assert list_numbers(village, INES) == ["06 39 98 00 22"] * 3
     assert Contact.objects.filter(name=INES).count() == 1
@@ -48,7 +48,7 @@ def test_a_number_is_changed_once_for_three_roles_and_a_successor_takes_one_role
 
 
 def test_two_edits_of_one_person_through_two_roles_show_the_conflict(village) -> None:
-    first, second, _third = Person.objects.filter(contact__name=INES)
+    first, second, _third = Role.objects.filter(contact__name=INES)
     village.edit("directory", first, contact_phone="06 39 98 00 22")
     page = village.edit("directory", second, seen=second.version, contact_phone="06 39 98 00 33")
     assert page.status_code == 422 and "06 39 98 00 22" in page.text and "06 39 98 00 33" in page.text
@@ -96,14 +96,14 @@ def test_removing_a_record_says_where_it_is_used_and_asks(village) -> None:
 
 
 def test_reopening_the_questionnaire_without_a_change_adds_nothing(village) -> None:
-    before = (Plan.objects.count(), Person.objects.count(), Stake.objects.count(), Message.objects.count())
+    before = (Plan.objects.count(), Role.objects.count(), Site.objects.count(), Message.objects.count())
     village.answer({})
-    assert (Plan.objects.count(), Person.objects.count(), Stake.objects.count(), Message.objects.count()) == before
+    assert (Plan.objects.count(), Role.objects.count(), Site.objects.count(), Message.objects.count()) == before
     assert (Risk.objects.count(), list_numbers(village, INES)) == (1, ["06 39 98 00 02"] * 3)
 
 
 def test_reopening_the_questionnaire_updates_the_plan(village) -> None:
-    before = (Plan.objects.count(), Person.objects.count() + 1)
+    before = (Plan.objects.count(), Role.objects.count() + 1)
     village.answer(
         {
             "risks": {"hazards": ["flood", "heat"]},
@@ -116,7 +116,7 @@ def test_reopening_the_questionnaire_updates_the_plan(village) -> None:
             "contacts": {"authority-public_phone": "04 65 71 00 10"},
         }
     )
-    assert (Plan.objects.count(), Person.objects.count()) == before
+    assert (Plan.objects.count(), Role.objects.count()) == before
     assert village.role("Maire").contact.name == "Luc Roy"
     assert village.role("Préfecture").public_phone == "04 65 71 00 10"
     assert list(map(str, village.leaflet.shelters)) == ["Salle des fêtes", "Gymnase"]
@@ -177,7 +177,7 @@ def test_another_commune_s_staff_see_none_of_it(village) -> None:
 
 
 def test_a_successor_inherits_neither_the_details_nor_the_check_of_the_predecessor(village) -> None:
-    role = Person.objects.filter(contact__name=INES).first()
+    role = Role.objects.filter(contact__name=INES).first()
     village.client.post(village.url("holder", village.holder(INES).pk), {"confirm": "1"})
     role.refresh_from_db()
     page = village.edit(

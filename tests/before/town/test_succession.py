@@ -3,7 +3,7 @@
 import pytest
 
 from boucle.before.plans.activation import recipients
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.models import OutgoingEmail
 from tests.factories import accounts, contributions
@@ -13,7 +13,7 @@ PHONE = "06 39 98 00 55"
 
 
 def list_holders():
-    roles = Person.objects.filter(function__in=["Secrétariat", "Information", "Soutien à la population"])
+    roles = Role.objects.filter(function__in=["Secrétariat", "Information", "Soutien à la population"])
     return list(roles.values_list("contact__name", "contact__phone", "contact__email"))
 
 

@@ -9,7 +9,7 @@ from django.urls import reverse
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.printing import annexes, content
 from boucle.before.town.checks import actions, engine, queries
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import purge_contacts
 from boucle.foundation.lifecycle.models import Contact
@@ -81,7 +81,7 @@ def test_a_holder_corrects_their_own_details_and_the_secretary_calls_the_others(
         assert "06 39 98 00 02" in shown.text and "Odile" not in shown.text and "no-store" in shown["Cache-Control"]
         thanks = visitor.post(link, shown.context["form"].initial | {"phone": "06 39 98 00 22"}, follow=True)
         assert "Vos coordonnées sont confirmées" in thanks.text
-        roles = Person.objects.filter(contact=ines.contact)
+        roles = Role.objects.filter(contact=ines.contact)
         assert {(each.contact.phone, each.checked_on) for each in roles} == {("06 39 98 00 22", clock.today())}
 
         odile = village.holder("Odile Ferrand")

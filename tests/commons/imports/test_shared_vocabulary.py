@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Refuge, Stake
+from boucle.before.town.models import Refuge, Site
 from boucle.commons.opendata.actions import runs
 from boucle.foundation.files.cells import confidentiality
 from boucle.foundation.lifecycle.models import Contribution
@@ -62,7 +62,7 @@ def test_the_national_school_directory_gives_the_towns_places(client, sevres):
     page = client.post(reverse("town:import", args=[town.slug, Content.STAKES]), {"pasted": SCHOOLS})
     assert (page.context["choices"].questions, page.context["doubtful"]) == ([], [])
     import_pages.confirm(client, page)
-    school = Stake.objects.values_list("name", "variety", "address", "lat", "lon", "people", "contact__phone").first()
+    school = Site.objects.values_list("name", "variety", "address", "lat", "lon", "people", "contact__phone").first()
     name = "Ecole primaire privée Sainte-Anne"
     assert school == (name, "school", "7 allée du Moulin", 46.834, -0.4933, 88, "0536490001")
 

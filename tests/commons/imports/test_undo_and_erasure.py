@@ -5,7 +5,7 @@ import io
 import pytest
 
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Person, Refuge
+from boucle.before.town.models import Refuge, Role
 from boucle.commons.opendata.actions import runs, undo
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.mutual_aid.models import RegisteredPerson
@@ -107,9 +107,9 @@ def test_an_erased_holder_or_deputy_leaves_their_role_vacant(client, db):
     address, page = preview(client, Content.DIRECTORY, text)
     import_pages.confirm(client, page)
     for name in ("Ida Roux", "Léo Blanc"):
-        erase(Person.objects.first().town, name)
+        erase(Role.objects.first().town, name)
     assert "a été effacée" in import_pages.confirm(client, client.post(address, {"pasted": text})).text
-    assert list(Person.objects.values_list("contact", flat=True)) == [None, None]
+    assert list(Role.objects.values_list("contact", flat=True)) == [None, None]
 
 
 def test_an_erased_panellist_is_not_invited_again(db):

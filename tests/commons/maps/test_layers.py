@@ -14,7 +14,7 @@ from pytest_django.live_server_helper import LiveServer
 from boucle.before.plans.models import Plan
 from boucle.before.town.enums import Content
 from boucle.before.town.exposure import actions as zones_actions
-from boucle.before.town.models import HazardZone, Refuge, Stake
+from boucle.before.town.models import HazardZone, Refuge, Site
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.basemap import photos
 from tests.factories import accounts, contributions, initiatives, plan_entries, plans
@@ -48,7 +48,7 @@ def sign_in(user: User) -> Client:
 
 def test_only_the_towns_staff_see_what_is_not_published(client: Client, plan: Plan) -> None:
     Refuge.objects.create(town=plan.territory, name="In no plan", is_open=True, **HERE)
-    Stake.objects.create(town=plan.territory, name="A home", variety="vulnerable", is_open=False, **HERE)
+    Site.objects.create(town=plan.territory, name="A home", variety="vulnerable", is_open=False, **HERE)
     staff, public = sign_in(plans.manager(plan)), [{"Crue"}, {"Gymnase"}]
     everything = [{"Crue", "Secret"}, {"Gymnase", "Secret", "In no plan"}]
     assert read(staff, plan, "maps:staff_layer") == everything

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from boucle.before.plans.models import Message
 from boucle.before.town.enums import Content
-from boucle.before.town.models import HazardZone, Refuge, Risk, Stake
+from boucle.before.town.models import HazardZone, Refuge, Risk, Site
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import exports, initial_data
 from boucle.during.crisis.alerts.actions import publication
@@ -44,8 +44,8 @@ def zone(crew):
     town = crew.room.situation.territory
     addresses.load(HOUSES)
     register(crew)
-    Stake.objects.create(town=town, variety="school", name="École du Moulin", lat=45.73, lon=4.91)
-    Stake.objects.create(town=town, variety="camp", name="Camping sans adresse")
+    Site.objects.create(town=town, variety="school", name="École du Moulin", lat=45.73, lon=4.91)
+    Site.objects.create(town=town, variety="camp", name="Camping sans adresse")
     geometry = shapely.geometry.mapping(shapely.MultiPolygon(PARTS))
     return HazardZone.objects.create(town=town, name="Les berges", hazard="flood", geometry=geometry)
 
@@ -110,7 +110,7 @@ def test_a_street_without_a_number_that_crosses_the_zone_is_never_taken_to_be_ou
             AlertSubscriber.objects.create(
                 **fields, name=name, address=address, channel=channel, destination=destination
             )
-        Stake.objects.create(town=zone.town, variety="care", name=f"Foyer {name}", address=address, **far)
+        Site.objects.create(town=zone.town, variety="care", name=f"Foyer {name}", address=address, **far)
     post_zone(client, crew, kind="evacuated", hazard_zone=zone.pk)
     listed = Case.objects.filter(name__regex="Vague|Exact").values_list("name", "is_unlocated")
     assert sorted(listed) == [("Foyer Vague", True), ("Vague", True)]

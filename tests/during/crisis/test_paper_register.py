@@ -2,7 +2,7 @@
 
 import pytest
 
-from boucle.during.crisis.models import Household
+from boucle.during.crisis.models import Stay
 from boucle.during.crisis.shelters import paper
 from tests import scenes
 from tests.during.crisis.shelters_helpers import open_typed
@@ -58,6 +58,6 @@ def test_nothing_counts_until_the_very_lines_shown_are_confirmed(crew):
     assert read_main(page).get("row", "Garnier Tom") and read_main(page).get("button", "Enregistrer 7 personnes")
     sent = {"checked": page.context["paper"].digest, "form_key": page.context["paper"]["form_key"].value() or ""}
     assert client.post(url, {**sent, "lines": f"{lines}\nRoux 40"}).status_code == 200
-    assert not Household.objects.exists() and not crew.room.signals.exists()
+    assert not Stay.objects.exists() and not crew.room.signals.exists()
     assert client.post(url, {**sent, "lines": lines}).status_code == 302
-    assert sorted(Household.objects.values_list("size", flat=True)) == [2, 5]
+    assert sorted(Stay.objects.values_list("size", flat=True)) == [2, 5]

@@ -15,7 +15,7 @@ from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.board import debrief
 from boucle.during.crisis.closure.actions import situation as closure
 from boucle.during.crisis.enums import Urgency
-from boucle.during.crisis.models import Commitment, Household, PublicAlert, RegisterAccess, Shelter
+from boucle.during.crisis.models import Commitment, PublicAlert, RegisterAccess, Shelter, Stay
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.reports import figures, people
 from boucle.during.crisis.reports.actions import drafts, emails
@@ -103,7 +103,7 @@ def test_a_full_shelter_refuses_nobody_and_its_fiche_follows(crew, mayor):
     assert "Ne refusez personne" in arrive(mayor, url, "Diallo", form_key=key, follow=True).text
     assert occupancies() == [6] and "complet" in Shelter.objects.get().fiche.title
     assert read_main(mayor.get(f"/room/{crew.room.pk}/")).get("link", "6 en centre d’accueil")
-    mayor.post(url, {"do": "leave", "household": Household.objects.first().pk})
+    mayor.post(url, {"do": "leave", "household": Stay.objects.first().pk})
     assert "ouvert" in Shelter.objects.get().fiche.title
     assert not crew.room.entries.filter(text__regex="Martin|Diallo").exists()
     call_command("history")
@@ -114,7 +114,7 @@ def test_a_household_checked_in_twice_counts_until_somebody_answers(crew, mayor,
     first, second = open_typed(mayor, crew.room), open_typed(mayor, crew.room, "École")
     arrive(mayor, first, needs="lait pour bébé")
     assert "Même foyer" in arrive(mayor, second, "lea, MARTIN", 4, follow=True).text and occupancies() == [3, 4]
-    page = mayor.post(second, {"do": answer, "household": Household.objects.first().pk}, follow=True).text
+    page = mayor.post(second, {"do": answer, "household": Stay.objects.first().pk}, follow=True).text
     assert occupancies() == expected and count_received(crew.room) == sum(expected)
     assert "Même foyer" not in page and ("lait pour" in page) == (answer == "same")
 
@@ -124,7 +124,7 @@ def test_the_link_keeps_one_register_until_it_is_revoked(crew, mayor):
     arrive(mayor, open_typed(mayor, crew.room, "École"), "Ailleurs")
     link = mayor.post(f"{url}settings/", {"link": 1}, follow=True).context["link"]
     guest = Client(enforce_csrf_checks=True)
-    guest.post(link, {"do": "leave", "household": Household.objects.get().pk})
+    guest.post(link, {"do": "leave", "household": Stay.objects.get().pk})
     page = arrive(
         guest, link, needs="Mon mari est bloqué dans la cave, l'eau monte", address="3 rue Basse", follow=True
     ).text
@@ -140,19 +140,19 @@ def test_the_paper_register_is_entered_whole_then_searched_and_purged(crew, mayo
     url, search = open_typed(mayor, crew.room), f"/room/{crew.room.pk}/shelters/"
     lines = "Martin Léa 3\n\nDiallo; 2; 0639981234; 3 rue Basse; lait; couches\nRoux 1; fauteuil roulant"
     page = mayor.post(url, {"lines": f"{lines}\nSans nombre"})
-    assert page.status_code == 422 and "« Sans nombre »" in page.text and not Household.objects.exists()
+    assert page.status_code == 422 and "« Sans nombre »" in page.text and not Stay.objects.exists()
     checked = mayor.post(url, {"lines": lines}).context["paper"].digest
     mayor.post(url, {"lines": lines, "has_left": "on", "checked": checked})
-    assert [each.needs for each in Household.objects.all()] == ["fauteuil roulant", "lait; couches", ""]
+    assert [each.needs for each in Stay.objects.all()] == ["fauteuil roulant", "lait; couches", ""]
     assert "Diallo" in mayor.post(search, {"query": "+33 6 39 98 12 34"}).text
     assert "Martin Léa" in mayor.post(search, {"query": "lea"}).text
     assert RegisterAccess.objects.filter(is_search=True, user=crew.mayor).count() == 2
     assert client_for(crew.outsider).post(search, {"query": "lea"}).status_code == 403
-    Household.objects.update(needs_met_at=clock.now())
+    Stay.objects.update(needs_met_at=clock.now())
     arrive(mayor, url, "Encore là")
     with clock.freeze(clock.now() + timedelta(days=31)):
         assert erasure.purge_expired() == 3
-    assert set(Household.objects.values_list("name", "phone", "needs")) == {("", "", ""), ("Encore là", "", "")}
+    assert set(Stay.objects.values_list("name", "phone", "needs")) == {("", "", ""), ("Encore là", "", "")}
     assert count_received(crew.room) == 9
 
 
@@ -265,7 +265,7 @@ def test_a_need_escalates_and_outlives_its_shelter_until_it_is_met(crew, mayor):
         erasure.purge_expired()
         [item] = list_open_items(kind="shelter_need")[0].items
     assert item.title == "lait pour bébé" and item.unattended_since
-    mayor.post(url, {"household": Household.objects.get().pk, "do": "met"})
+    mayor.post(url, {"household": Stay.objects.get().pk, "do": "met"})
     assert list_open_items(kind="shelter_need") == []
 
 

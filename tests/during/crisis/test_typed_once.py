@@ -6,9 +6,9 @@ import pytest
 from django.urls import reverse
 
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.during.crisis.enums import Urgency
-from boucle.during.crisis.models import Household, Shelter, Signal, Zone
+from boucle.during.crisis.models import Shelter, Signal, Stay, Zone
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.reports import sections
 from boucle.during.crisis.reports.actions import drafts
@@ -141,11 +141,11 @@ def test_a_report_takes_the_period_s_entries_in_one_press(crew, mayor):
 def test_an_urgent_shelter_need_is_settled_from_either_side(crew, mayor):
     url = open_typed(mayor, crew.room)
     arrive(mayor, url, needs="Insuline", is_urgent="on")
-    signal, household = Signal.objects.get(), Household.objects.get()
+    signal, household = Signal.objects.get(), Stay.objects.get()
     triage.end_signal(signal=signal, user=crew.mayor, outcome="Livrée")
-    assert Household.objects.get().needs_met_at
+    assert Stay.objects.get().needs_met_at
     triage.reopen_signal(signal=signal, user=crew.mayor)
-    assert Household.objects.get().needs_met_at is None
+    assert Stay.objects.get().needs_met_at is None
     mayor.post(url, {"do": "met", "household": household.pk})
     assert Signal.objects.get().ended_at
 
@@ -164,7 +164,7 @@ def test_a_member_fills_an_entry_of_the_plan_s_directory(crew, mayor):
     section = plan_entries.section(Content.DIRECTORY, plans.plan(crew.room.situation.territory, user=crew.mayor))
     url = reverse("plans:entry_add", args=[section.contribution.reference])
     mayor.post(url, {"function": "Maire", "member": crew.mayor.pk})
-    assert Person.objects.get().contact.email == crew.mayor.email
+    assert Role.objects.get().contact.email == crew.mayor.email
 
 
 def test_a_team_reads_the_whole_message_and_its_refusal_leaves_the_emergency_unassigned(crew, client):

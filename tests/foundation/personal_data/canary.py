@@ -13,7 +13,7 @@ from boucle.before.town.records.actions import editing
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import StatusSource
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Household, Signal
+from boucle.during.crisis.models import Signal, Stay
 from boucle.during.crisis.reports.actions import readers
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.signals import routing
@@ -108,8 +108,8 @@ def shelter(crew):
     arrive(
         client, url, NAME, phone=PHONE, address=ADDRESS, needs="Insuline à garder au froid", is_urgent="on", follow=True
     )
-    register.mark_needs_met(household=Household.objects.get(), user=crew.mayor)
-    register.set_presence(household=Household.objects.get(), user=crew.mayor, is_present=False)
+    register.mark_needs_met(household=Stay.objects.get(), user=crew.mayor)
+    register.set_presence(household=Stay.objects.get(), user=crew.mayor, is_present=False)
 
 
 def live_through_a_crisis(crew):

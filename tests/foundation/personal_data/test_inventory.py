@@ -4,6 +4,7 @@ import pytest
 from django.apps import apps
 from django.db import models
 
+from boucle.foundation.core import stored_labels
 from boucle.foundation.core.identity import Identity
 from boucle.foundation.lifecycle.registry import PERIODIC_TASKS
 from boucle.foundation.personal_data import engine, queries, registry
@@ -23,7 +24,9 @@ def details(name="", phone="", email="", address=""):
 
 
 def test_every_text_column_is_declared_personal_or_not():
-    fields = {(model._meta.label, each.name): each for model in apps.get_models() for each in model._meta.fields}
+    fields = {
+        (stored_labels.get_label(model), each.name): each for model in apps.get_models() for each in model._meta.fields
+    }
     personal = {
         (each.model, name) for each in registry.TABLES.values() for name in f"{each.personal} {each.text}".split()
     }

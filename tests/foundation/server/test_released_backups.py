@@ -19,20 +19,20 @@ from django.db import DatabaseError, connection, transaction
 from django.db.models import Q
 from pytest_django import Settings
 
-from boucle.after.recovery.models import File, Visit
+from boucle.after.recovery.models import VictimFile, Visit
 from boucle.before.plans.models import Measure
 from boucle.before.town.enums import MEETING_PLACES
-from boucle.before.town.models import HELD_MODELS, Holder, Person, Stake
+from boucle.before.town.models import HELD_MODELS, Holder, Role, Site
 from boucle.before.town.records import types
 from boucle.during.cases.actions import status as cases_status
 from boucle.during.cases.models import Case, Listing
 from boucle.during.crisis.models import (
     AlertSubscriber,
-    Household,
     LogEntry,
     Message,
     PublicAlert,
     SituationReport,
+    Stay,
     Strike,
     Team,
     Zone,
@@ -124,8 +124,8 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
 
 def count_records_from_text() -> dict[str, int]:
     """A migration makes records of the meeting places and the duty line that plans gave as text."""
-    posts = Stake.objects.filter(variety__in=MEETING_PLACES)
-    lines = Person.objects.filter(function="Astreinte intercommunale", contact=None, is_open=False)
+    posts = Site.objects.filter(variety__in=MEETING_PLACES)
+    lines = Role.objects.filter(function="Astreinte intercommunale", contact=None, is_open=False)
     return {
         "plans_stake": posts.count(),
         "plans_section_stakes": posts.filter(section__isnull=False).count(),
@@ -191,21 +191,21 @@ def check_victims(backed_up: Path) -> None:
         tables = "recovery_file f JOIN lifecycle_contact c ON c.id = contact_id"
         files = set(old.execute(f"SELECT f.id, name, phone, street, email FROM {tables}"))
         doors = set(old.execute("SELECT id, address, street, damage, team_id FROM recovery_door"))
-    kept = {(each.pk, each.title, each.phones, each.household.address, each.email) for each in File.objects.all()}
+    kept = {(each.pk, each.title, each.phones, each.household.address, each.email) for each in VictimFile.objects.all()}
     assert kept == files != set()
     assert set(Visit.objects.values_list("pk", "door__address", "door__street", "damage", "team")) == doors != set()
 
 
 def check_addresses() -> None:
     """Every stored address and street has been read."""
-    for model in (Case, AlertSubscriber, Household):
+    for model in (Case, AlertSubscriber, Stay):
         assert not model.objects.filter(address_parts__isnull=True).exclude(**{model.WORDS: ""}).exists()
     assert not Zone.objects.filter(stretches__isnull=True).exists()
 
 
 def check_cases(*, had_cases: bool = False) -> None:
     """Each stay and each welfare call of a crisis refers to its case, whose history still gives its status."""
-    assert not Household.objects.filter(case=None).exclude(name="").exists()
+    assert not Stay.objects.filter(case=None).exclude(name="").exists()
     columns = ("pk", "status", "place", "headcount")
     stored = list(Case.objects.values_list(*columns))
     # A release that had cases left a callee's own column as it was, and wrote the outcome on the case.
@@ -324,7 +324,7 @@ def test_the_whole_demo_of_each_release_is_restored(name: str, tmp_path: Path) -
     assert list_differences() == []
     tables = {table: count for table, count in expected["tables"].items() if table not in ADDED}
     assert counts(list(tables), has_card_measures=has_card_measures) == tables
-    held = Person.objects.filter(contact__keep_until=date.max)
+    held = Role.objects.filter(contact__keep_until=date.max)
     listed = set(held.values_list("section", "function", "contact__name", "contact__phone", "contact__email"))
     assert listed == read_directory(folder / f"{name}.backup", tmp_path) != set()
     if "recovery_file" in tables:

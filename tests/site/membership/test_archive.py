@@ -35,7 +35,7 @@ from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, stored_labels
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contribution
@@ -105,8 +105,8 @@ def files(hosting):
 
 
 def test_every_table_is_exported_or_excluded_with_a_reason():
-    assert [each._meta.label for each in tables.list_models() if tables.find_path(each) is None] == []
-    known = {name for each in apps.get_models(True) for name in (each._meta.label, each._meta.app_label)}
+    assert [stored_labels.get_label(each) for each in tables.list_models() if tables.find_path(each) is None] == []
+    known = {name for each in apps.get_models(True) for name in (stored_labels.get_label(each), each._meta.app_label)}
     assert {label for labels in tables.EXCLUDED.values() for label in labels.split()} - known == set()
 
 
@@ -118,7 +118,7 @@ def test_the_archive_holds_every_table_that_knows_a_resident_and_no_neighbour(fi
     labels = [
         name[7:-6] for name, data in files.items() if name.startswith("tables/") and canary.TRACE.search(data.decode())
     ]
-    assert stored - {apps.get_model(each)._meta.db_table for each in labels} == set()
+    assert stored - {stored_labels.get_model(each)._meta.db_table for each in labels} == set()
     assert [name for name, data in files.items() if b"oisinet" in data] == []
 
 

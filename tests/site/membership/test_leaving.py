@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import reverse
 
-from boucle.before.town.models import Finding, Means, Person
+from boucle.before.town.models import Equipment, Finding, Role
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
@@ -68,7 +68,7 @@ def test_the_town_halls_number_is_filled_in(hosting):
     client, url = client_for(hosting.bron.lead), reverse("site:leave_group", args=["bron"])
     Finding.objects.create(town=hosting.bron.place, kind="town_hall", facts={"phone": "04 65 71 00 01"})
     assert 'value="04 65 71 00 01"' in client.get(url).text
-    Person.objects.create(town=hosting.bron.place, function="Mairie", public_phone="04 65 71 00 02")
+    Role.objects.create(town=hosting.bron.place, function="Mairie", public_phone="04 65 71 00 02")
     assert 'value="04 65 71 00 02"' in client.get(url).text
 
 
@@ -84,7 +84,7 @@ def test_it_cannot_leave_an_emergency_behind(hosting):
 
 
 def test_it_cannot_leave_with_a_loan_out(hosting):
-    pump = Means.objects.create(town=hosting.bron.place, name="Motopompe", variety="water", ownership="pooled")
+    pump = Equipment.objects.create(town=hosting.bron.place, name="Motopompe", variety="water", ownership="pooled")
     valley.accept(valley.ask(valley.start(hosting.limonest), hosting.limonest, pump), hosting.bron)
     assert "Un prêt est en cours" in leave(hosting.bron.lead).text
 

@@ -9,7 +9,7 @@ from datetime import date
 import pytest
 from django.core.management import call_command
 
-from boucle.before.town.models import Disaster, Finding, HazardZone, Stake
+from boucle.before.town.models import Disaster, Finding, HazardZone, Site
 from boucle.foundation.territories.enums import Dataset
 from boucle.foundation.territories.models import KnownRisk, Outline, Street, Territory
 from boucle.site.setup.datasets import client, downloads
@@ -30,7 +30,7 @@ def test_the_first_step_names_its_services_and_one_press_fetches_everything(site
     assert (Outline.objects.count(), KnownRisk.objects.count(), Street.objects.count()) == (1, 2, 2)
     assert Disaster.objects.get().started_on == date(2003, 12, 2)
     assert "[bbox:45.7000,4.8000,45.8000,5.0000]" in server.asked[-1].query["data"]
-    assert not Stake.objects.exists()
+    assert not Site.objects.exists()
     assert site.client.get("/setup/").context["checklist"].next_step.url == site.url("suggestions")
 
 

@@ -7,7 +7,7 @@ import pytest
 from django.urls import reverse
 from pypdf import PdfReader
 
-from boucle.before.town.models import Disaster, Finding, Stake
+from boucle.before.town.models import Disaster, Finding, Site
 from boucle.foundation.territories.models import Territory
 from tests.before.town.conftest import ANSWERS
 from tests.conftest import SHARED
@@ -74,7 +74,7 @@ def test_an_empty_site_reaches_a_printed_plan_of_bondy_and_nobody_types_a_school
     assert "Ecole maternelle Pasteur" in names and "Groupe scolaire Pasteur" not in names
     site.save()
     site.answer(ANSWERS | {"contacts": {}})
-    schools = Stake.objects.filter(variety="school", section__plan=site.plan, lat__isnull=False)
+    schools = Site.objects.filter(variety="school", section__plan=site.plan, lat__isnull=False)
     assert schools.count() == 9
     pdf = site.client.get(reverse("plans:staff_plan_pdf", args=[site.plan.slug]))
     printed = " ".join(" ".join(page.extract_text() for page in PdfReader(io.BytesIO(pdf.getvalue())).pages).split())

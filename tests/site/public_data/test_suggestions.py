@@ -6,7 +6,7 @@ import pytest
 
 from boucle.before.plans.printing import annexes, content
 from boucle.before.town.findings import engine
-from boucle.before.town.models import HazardZone, Person, Refuge, Stake
+from boucle.before.town.models import HazardZone, Refuge, Role, Site
 from boucle.before.town.records.queries import find_town_hall
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import DatasetLoad
@@ -36,15 +36,15 @@ def test_each_thing_is_one_line_and_only_what_is_ticked_is_added(fetched):
     assert b"<svg" in fetched.client.get(fetched.url("suggestions_map")).content
     data = fetched.save(**{"Salle des fêtes": "add", "Camping du Fort": ""})
     fetched.client.post(fetched.url("suggestions"), data)
-    nursery, primary = (Stake.objects.get(name=each) for each in (NURSERY, PRIMARY))
+    nursery, primary = (Site.objects.get(name=each) for each in (NURSERY, PRIMARY))
     assert (nursery.lat, nursery.contact.phone, nursery.is_open, primary.people) == (
         45.7301,
         "04 65 71 00 20",
         False,
         143,
     )
-    assert Stake.objects.count() == 2 and Refuge.objects.get().address == "près de\xa0: Rue Haute"
-    assert find_town_hall(fetched.place).public_phone == "04 65 71 00 01" and Person.objects.count() == 2
+    assert Site.objects.count() == 2 and Refuge.objects.get().address == "près de\xa0: Rue Haute"
+    assert find_town_hall(fetched.place).public_phone == "04 65 71 00 01" and Role.objects.count() == 2
     assert len(HazardZone.objects.get().geometry["coordinates"]) == 1 and not fetched.lines()
 
 
@@ -54,13 +54,13 @@ def test_what_was_set_aside_or_deleted_stays_away_until_it_is_ticked(fetched):
     fetched.fetch("floods", "places")
     assert not fetched.lines()
     fetched.save(**{"Camping du Fort": "add"})
-    assert Stake.objects.get(variety="camp").contact.phone == "04 65 71 00 30" and not HazardZone.objects.exists()
+    assert Site.objects.get(variety="camp").contact.phone == "04 65 71 00 30" and not HazardZone.objects.exists()
 
 
 def test_a_typed_record_is_completed_if_the_secretary_says_it_is_the_same(fetched):
-    typed = Stake.objects.create(town=fetched.place, variety="school", name="Maternelle Macé", people=60)
+    typed = Site.objects.create(town=fetched.place, variety="school", name="Maternelle Macé", people=60)
     Refuge.objects.create(town=fetched.place, name="Salle des Fêtes")
-    line = Person.objects.create(town=fetched.place, function="Brigade de gendarmerie ou commissariat")
+    line = Role.objects.create(town=fetched.place, function="Brigade de gendarmerie ou commissariat")
     assert fetched.lines()[NURSERY].suggestion.record == typed and fetched.lines()[PRIMARY].suggestion.state == "new"
     fetched.save(**{"Salle des fêtes": "add"})
     typed.refresh_from_db()
@@ -70,12 +70,12 @@ def test_a_typed_record_is_completed_if_the_secretary_says_it_is_the_same(fetche
         45.7301,
         "04 65 71 00 20",
     )
-    assert Person.objects.get(pk=line.pk).public_phone == "04 65 71 00 17" and Refuge.objects.count() == 2
+    assert Role.objects.get(pk=line.pk).public_phone == "04 65 71 00 17" and Refuge.objects.count() == 2
 
 
 def test_the_yearly_check_looks_again_and_shows_only_what_changed(fetched, answers):
     fetched.save()
-    fetched.edit("stakes", Stake.objects.get(name=PRIMARY), people=150)
+    fetched.edit("stakes", Site.objects.get(name=PRIMARY), people=150)
     answers.schools[0]["telephone"], answers.schools[1]["nombre_d_eleves"] = "04 65 71 00 21", 120
     answers.schools.append(school(BRON, "0690009Z", "Collège Neuf", 45.76, 4.9))
     answers.floods.append(rectangle(45.75, 4.9, 45.76, 4.91, scenario="02Moy"))
@@ -102,10 +102,10 @@ def test_the_yearly_check_looks_again_and_shows_only_what_changed(fetched, answe
     assert "5 suggestions" in fetched.client.get(fetched.url("check")).text
     fetched.save()
     assert (
-        Stake.objects.get(name=NURSERY).contact.phone == "04 65 71 00 21"
-        and Stake.objects.get(name=PRIMARY).people == 150
+        Site.objects.get(name=NURSERY).contact.phone == "04 65 71 00 21"
+        and Site.objects.get(name=PRIMARY).people == 150
     )
-    assert Stake.objects.filter(variety="camp").exists() and len(HazardZone.objects.get().geometry["coordinates"]) == 2
+    assert Site.objects.filter(variety="camp").exists() and len(HazardZone.objects.get().geometry["coordinates"]) == 2
     assert not fetched.lines()
 
 
@@ -167,7 +167,7 @@ def test_a_plan_made_afterwards_leaves_nothing_to_suggest(fetched):
 
 def test_a_moved_zone_a_closed_school_and_the_new_number_of_a_named_contact_are_suggested(fetched, answers):
     fetched.save()
-    fetched.edit("stakes", Stake.objects.get(name=NURSERY), contact_name="Odile Ferrand")
+    fetched.edit("stakes", Site.objects.get(name=NURSERY), contact_name="Odile Ferrand")
     answers.schools[0]["telephone"], answers.schools[1]["etat"] = "04 65 71 00 21", "FERME"
     answers.floods = [rectangle(45.729, 4.919, 45.731, 4.9204, scenario="02Moy")]
     answers.places = answers.places[2:]
@@ -175,11 +175,11 @@ def test_a_moved_zone_a_closed_school_and_the_new_number_of_a_named_contact_are_
     states = {name: line.suggestion.state for name, line in fetched.lines().items()}
     assert states == {FLOOD: "changed", NURSERY: "changed", PRIMARY: "gone"}
     fetched.save()
-    contact = Stake.objects.get(name=NURSERY).contact
+    contact = Site.objects.get(name=NURSERY).contact
     assert (contact.name, contact.phone) == ("Odile Ferrand", "04 65 71 00 21") and not fetched.lines()
 
 
 def test_a_suggestion_goes_to_the_record_that_is_most_like_it(fetched):
     for name in ("Maternelle Macé", NURSERY):
-        Stake.objects.create(town=fetched.place, variety="school", name=name)
+        Site.objects.create(town=fetched.place, variety="school", name=name)
     assert fetched.lines()[NURSERY].suggestion.record.name == NURSERY

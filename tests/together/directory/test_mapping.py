@@ -7,7 +7,7 @@ import pytest
 from django.db import IntegrityError, transaction
 from django.test import Client
 
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.foundation.accounts.models import User
 from boucle.foundation.actors.actions import retention
 from boucle.foundation.actors.models import Actor, Relation, Stakeholder
@@ -122,13 +122,13 @@ def test_a_mapped_actor_can_be_phoned(client: Client, url: str) -> None:
 
 
 def test_the_towns_contacts_are_on_the_map_and_their_number_is_kept_once(client, url):
-    contact = Person.objects.create(town=actors.place(), function="Croix-Rouge", public_phone="04 65 71 00 01")
+    contact = Role.objects.create(town=actors.place(), function="Croix-Rouge", public_phone="04 65 71 00 01")
     form = f"{url}new/?contact={contact.pk}"
     assert form in client.get(url).text
     page = client.get(form).text
     assert 'value="Croix-Rouge"' in page and 'name="phone"' not in page
     client.post(form, {"name": "Unité locale", "role": "association", "during": "Tient le centre"})
-    assert Person.objects.update(public_phone="04 65 71 00 02") == 1
+    assert Role.objects.update(public_phone="04 65 71 00 02") == 1
     rows = queries.load_map(actors.place()).rows
     assert [(actor.name, actor.phone) for actor, _contact in rows] == [("Unité locale", "04 65 71 00 02")]
 
@@ -136,11 +136,9 @@ def test_the_towns_contacts_are_on_the_map_and_their_number_is_kept_once(client,
 def test_a_mapped_organisation_joins_the_contacts_but_not_the_call_order(client, url):
     add(client, url, "Pharmacie", phone="04 65 71 00 01")
     add(client, url, "Une voisine", is_person="on")
-    assert list(Person.objects.values_list("function", "public_phone", "rank")) == [
-        ("Pharmacie", "04 65 71 00 01", None)
-    ]
+    assert list(Role.objects.values_list("function", "public_phone", "rank")) == [("Pharmacie", "04 65 71 00 01", None)]
 
 
 def test_another_towns_contact_is_not_read(client, url):
-    contact = Person.objects.create(town=contributions.commune("Oullins"), function="Croix-Rouge")
+    contact = Role.objects.create(town=contributions.commune("Oullins"), function="Croix-Rouge")
     assert "Croix-Rouge" not in client.get(f"{url}new/?contact={contact.pk}").text + client.get(url).text

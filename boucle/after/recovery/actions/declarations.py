@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import files, households, merges, notices
 from boucle.after.recovery.enums import STRICKEN
-from boucle.after.recovery.models import File, Recovery
+from boucle.after.recovery.models import Recovery, VictimFile
 from boucle.after.recovery.queries import files as queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
@@ -29,7 +29,7 @@ def declare(
     values: Mapping[str, Any],
     user: User | None = None,
     is_suspect: bool = False,
-) -> File:
+) -> VictimFile:
     """Open a file. `user` is the member at the desk. A form that looks like spam is kept, but writes to nobody."""
     key = form_keys.derive(form_key, recovery.pk)
     if user:
@@ -54,7 +54,7 @@ def declare(
 
 
 @transaction.atomic
-def follow_up(*, file: File, **changes: Any) -> bool:
+def follow_up(*, file: VictimFile, **changes: Any) -> bool:
     """Like `files.update_file`. A household that never declared gets its link once staff confirm its damage."""
     was_confirmed = file.is_checked and file.damage in STRICKEN
     is_current = files.update_file(file=file, **changes)
@@ -66,12 +66,12 @@ def follow_up(*, file: File, **changes: Any) -> bool:
 
 
 @transaction.atomic
-def add_news(*, file: File, text: str, values: Mapping[str, Any]) -> None:
+def add_news(*, file: VictimFile, text: str, values: Mapping[str, Any]) -> None:
     """A household's news puts its file back before staff, even a closed one."""
     files.lock(file.recovery)
     file.refresh_from_db()
     main = files.reload(file.merged_into or file)
-    files.add_note(file, "\n".join([*files.summarize(File(**values)), text]).strip(), is_from_household=True)
+    files.add_note(file, "\n".join([*files.summarize(VictimFile(**values)), text]).strip(), is_from_household=True)
     values = {**values, "has_news": True, "closed_at": None}
     files.save_values(file, values)
     if file != main:
@@ -80,12 +80,12 @@ def add_news(*, file: File, text: str, values: Mapping[str, Any]) -> None:
 
 
 @site_language()
-def _alert_staff(file: File, text: str) -> None:
+def _alert_staff(file: VictimFile, text: str) -> None:
     """At most once an hour for each file and reason. The message names nobody."""
     is_danger = detector.is_plain_danger(text)
     if is_danger:
         subject = _("A victim’s message may describe a danger")
-    elif File.objects.filter(queries.match_roofless(), pk=file.pk).exists():
+    elif VictimFile.objects.filter(queries.match_roofless(), pk=file.pk).exists():
         subject = _("A household must be rehoused")
     else:
         return

@@ -7,7 +7,7 @@ from django.db.models import Q, QuerySet
 
 from boucle.after.recovery import rules
 from boucle.after.recovery.enums import STRICKEN
-from boucle.after.recovery.models import File, Note, Notice, Photo, Visit, generate_link_key
+from boucle.after.recovery.models import Note, Notice, Photo, VictimFile, Visit, generate_link_key
 from boucle.after.recovery.queries import files as queries
 from boucle.during.cases.actions.erasure import erase_cases
 from boucle.during.cases.models import Case
@@ -24,11 +24,11 @@ def match_expired() -> Q:
     return is_old & Q(contact__isnull=False)
 
 
-def empty_files(files: QuerySet[File]) -> None:
+def empty_files(files: QuerySet[VictimFile]) -> None:
     """The files that are merged with these go too, unless they bear somebody else's name."""
     asked = list(queries.with_households(files).exclude(contact=None))
     ids = [pk for main in {each.merged_into or each for each in asked} for pk in _spare_relatives(main, asked)]
-    files = File.objects.filter(pk__in=ids)
+    files = VictimFile.objects.filter(pk__in=ids)
     emptied = list(queries.with_households(files).exclude(contact=None))
     lookalikes = [other for each in emptied for other in queries.list_duplicates(each) if other.pk not in ids]
     for model in (Note, Notice, Photo):
@@ -45,7 +45,7 @@ def empty_files(files: QuerySet[File]) -> None:
 
 
 def follow_cases(*, case_ids: Sequence[int], **kwargs: Any) -> None:
-    if files := File.objects.filter(case__in=case_ids):
+    if files := VictimFile.objects.filter(case__in=case_ids):
         empty_files(files)
 
 
@@ -53,13 +53,13 @@ def purge_visits() -> int:
     return columns.delete(Visit.objects.filter(recovery__closed_at__lt=clock.now() - rules.RETENTION))
 
 
-def settle_doubts(files: list[File]) -> None:
+def settle_doubts(files: list[VictimFile]) -> None:
     """Drop the question of each file that no longer resembles another."""
     alone = [each.pk for each in files if each.may_be_duplicate and not queries.list_duplicates(each)]
-    File.objects.filter(pk__in=alone).update(may_be_duplicate=False)
+    VictimFile.objects.filter(pk__in=alone).update(may_be_duplicate=False)
 
 
-def _spare_relatives(main: File, asked: list[File]) -> list[int]:
+def _spare_relatives(main: VictimFile, asked: list[VictimFile]) -> list[int]:
     """Return the ids of a household's files to erase. A relative's then stands for it, with its follow-up."""
     members = main.members
     names = [each.household.name for each in members if each in asked]
@@ -70,9 +70,9 @@ def _spare_relatives(main: File, asked: list[File]) -> list[int]:
     gone = [each for each in members if each not in heirs]
     erased_lines = {line for each in gone if each != main for line in each.description.splitlines()}
     description = "\n".join(line for line in heir.description.splitlines() if line not in erased_lines)
-    File.objects.filter(Q(pk=main.pk) | Q(merged_into=main)).update(merged_into=heir)
+    VictimFile.objects.filter(Q(pk=main.pk) | Q(merged_into=main)).update(merged_into=heir)
     inherited = {name: getattr(main, name) for name in FOLLOW_UP}
-    File.objects.filter(pk=heir.pk).update(merged_into=None, undo=None, description=description, **inherited)
+    VictimFile.objects.filter(pk=heir.pk).update(merged_into=None, undo=None, description=description, **inherited)
     heir.merged.exclude(undo=None).update(undo={"changes": {}, "parts": [], "is_linked": False})  # it quoted them
     return [each.pk for each in gone]
 
@@ -81,7 +81,7 @@ def _is_another(name: str, names: list[str]) -> bool:
     return bool(name) and not any(each and person_names.may_be_same(name, each) for each in names)
 
 
-def _keep_buildings(emptied: list[File]) -> None:
+def _keep_buildings(emptied: list[VictimFile]) -> None:
     """The last file of a building still counts it, once."""
     counted = [each for each in emptied if each.damage in STRICKEN and not each.merged_into_id]
     for (_recovery, building), file in {
@@ -89,4 +89,4 @@ def _keep_buildings(emptied: list[File]) -> None:
     }.items():
         neighbours = queries.list_at(file.recovery, file.household.location)
         if building and not any(each.damage in STRICKEN for each in neighbours):
-            File.objects.filter(pk=file.pk).update(counts_building=True)
+            VictimFile.objects.filter(pk=file.pk).update(counts_building=True)

@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
 from boucle.after.recovery.enums import AT_HOME, REHOUSED, SETTLED, Lodging
-from boucle.after.recovery.models import File, Photo, Recovery
+from boucle.after.recovery.models import Photo, Recovery, VictimFile
 from boucle.after.recovery.queries import files as queries
 from boucle.during.cases import engine
 from boucle.during.cases.actions import listing, reports
@@ -33,12 +33,12 @@ VERDICTS = ("is_checked", "has_news", "closed_at")
 
 
 @transaction.atomic
-def open_file(*, recovery: Recovery, form_key: UUID, values: Mapping[str, Any]) -> tuple[File, bool]:
+def open_file(*, recovery: Recovery, form_key: UUID, values: Mapping[str, Any]) -> tuple[VictimFile, bool]:
     """Return the file, and whether it is new. One that resembles another is saved, with a question for staff."""
     lock(recovery)
-    if known := form_keys.find_replay(File, form_key, recovery=recovery):
+    if known := form_keys.find_replay(VictimFile, form_key, recovery=recovery):
         return known, False
-    file = File(recovery=recovery, form_key=form_key, opened_at=clock.acted_at())
+    file = VictimFile(recovery=recovery, form_key=form_key, opened_at=clock.acted_at())
     file.contact = Contact(purpose=Purpose.SUBSCRIBER, consent_at=clock.now(), keep_until=RETAIN_INDEFINITELY)
     _apply(file, {"email": "", **values})
     return file, True
@@ -49,7 +49,7 @@ def derive_key(*origin: object) -> UUID:
 
 
 @transaction.atomic
-def update_file(*, file: File, user: User, seen: int | None, values: Mapping[str, Any], note: str = "") -> bool:
+def update_file(*, file: VictimFile, user: User, seen: int | None, values: Mapping[str, Any], note: str = "") -> bool:
     """Save what staff entered. Return whether their page, which showed version `seen`, was up to date.
 
     If it was not, the file is neither checked nor closed, because they have not read its latest news.
@@ -66,7 +66,7 @@ def update_file(*, file: File, user: User, seen: int | None, values: Mapping[str
     return is_current
 
 
-def save_changes(file: File, values: Mapping[str, Any], note: str, user: User | None = None) -> None:
+def save_changes(file: VictimFile, values: Mapping[str, Any], note: str, user: User | None = None) -> None:
     """Change a file that `reload` returned, and add its new state to the history."""
     before = summarize(file)
     save_values(file, values)
@@ -76,13 +76,13 @@ def save_changes(file: File, values: Mapping[str, Any], note: str, user: User | 
         update_cases(file, user)
 
 
-def save_values(file: File, values: Mapping[str, Any]) -> None:
+def save_values(file: VictimFile, values: Mapping[str, Any]) -> None:
     file.version += 1
     _apply(file, values)
 
 
 @transaction.atomic
-def add_photos(*, file: File, photos: Sequence[Attachment], is_from_household: bool = False) -> list[Attachment]:
+def add_photos(*, file: VictimFile, photos: Sequence[Attachment], is_from_household: bool = False) -> list[Attachment]:
     """Return those for which the file has no room."""
     reload(file.merged_into or file)
     room = max(0, rules.MAX_PHOTOS - file.photos.count())
@@ -92,7 +92,7 @@ def add_photos(*, file: File, photos: Sequence[Attachment], is_from_household: b
     return list(photos[room:])
 
 
-def add_note(file: File, text: str, user: User | None = None, *, is_from_household: bool = False) -> None:
+def add_note(file: VictimFile, text: str, user: User | None = None, *, is_from_household: bool = False) -> None:
     if text:
         file.notes.create(text=text, user=user, is_from_household=is_from_household, at=clock.acted_at())
 
@@ -102,7 +102,7 @@ def lock(recovery: Recovery) -> None:
     list(Recovery.objects.select_for_update().filter(pk=recovery.pk))
 
 
-def reload(file: File) -> File:
+def reload(file: VictimFile) -> VictimFile:
     lock(file.recovery)
     current = queries.with_households(queries.select_files(file.recovery)).filter(pk=file.pk).first()
     if current is None or current.contact is None:
@@ -110,7 +110,7 @@ def reload(file: File) -> File:
     return current
 
 
-def update_cases(file: File, user: User) -> None:
+def update_cases(file: VictimFile, user: User) -> None:
     """Tell the crisis what staff have checked: whether the home is unfit, and where they now sleep."""
     record_home(file, user)
     _move_in_earlier_files(file)
@@ -124,7 +124,7 @@ def update_cases(file: File, user: User) -> None:
             )
 
 
-def record_home(file: File, user: User) -> None:
+def record_home(file: VictimFile, user: User) -> None:
     """The crisis's list must not say "may go home" of a household whose home is unfit."""
     report = reports.Report(source=StatusSource.STAFF, user=user, is_displaced=file.cannot_return)
     for case in {each.household for each in file.members if not each.is_declared}:
@@ -132,7 +132,7 @@ def record_home(file: File, user: User) -> None:
             reports.record(case=case, report=report)
 
 
-def _move_in_earlier_files(file: File) -> None:
+def _move_in_earlier_files(file: VictimFile) -> None:
     """A household that is stricken twice sleeps in one place."""
     values = {name: getattr(file, name) for name in LODGING}
     earlier = queries.select_lookalikes(file).filter(queries.IS_OPEN, recovery__lt=file.recovery_id)
@@ -143,7 +143,7 @@ def _move_in_earlier_files(file: File) -> None:
             save_changes(reload(other), values, str(file.recovery))
 
 
-def _apply(file: File, values: Mapping[str, Any]) -> None:
+def _apply(file: VictimFile, values: Mapping[str, Any]) -> None:
     has_moved = file.lodging and values.get("lodging", file.lodging) != file.lodging
     if has_moved:  # the place and the date were those of the former lodging
         file.lodging_place = ""
@@ -159,7 +159,7 @@ def _apply(file: File, values: Mapping[str, Any]) -> None:
     file.save()
 
 
-def _apply_details(file: File, values: Mapping[str, Any]) -> None:
+def _apply_details(file: VictimFile, values: Mapping[str, Any]) -> None:
     assert file.contact is not None
     former_channels = (file.household.phones, file.email)
     former_home = file.household.location.key
@@ -173,7 +173,7 @@ def _apply_details(file: File, values: Mapping[str, Any]) -> None:
         file.may_be_duplicate = bool(queries.list_duplicates(file))
 
 
-def _save_household(file: File, values: Mapping[str, Any]) -> None:
+def _save_household(file: VictimFile, values: Mapping[str, Any]) -> None:
     """Correct the file's case. A household that the crisis never listed gets one, which stays off its list."""
     recovery = file.recovery
     case = file.household
@@ -191,7 +191,7 @@ def _save_household(file: File, values: Mapping[str, Any]) -> None:
 
 
 @site_language()
-def summarize(file: File) -> list[str]:
+def summarize(file: VictimFile) -> list[str]:
     lodging = [file.get_lodging_display(), file.lodging_place, formatting.format_date(file.lodging_until)]
     parts = [[file.get_damage_display()], lodging, [file.need_labels], [file.step_label]]
     if file.is_checked or file.closed_at:

@@ -10,7 +10,7 @@ from django.db.models import Q
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import files, merges
 from boucle.after.recovery.enums import Damage, Lodging
-from boucle.after.recovery.models import File, Recovery
+from boucle.after.recovery.models import Recovery, VictimFile
 from boucle.after.recovery.queries import files as queries
 from boucle.during.cases import engine
 from boucle.during.cases.actions import reports
@@ -27,7 +27,7 @@ def open_displaced(*, recovery: Recovery) -> None:
         _record_unfit(recovery, case)
 
 
-def open_from_case(*, recovery: Recovery, case: Case, **values: Any) -> File:
+def open_from_case(*, recovery: Recovery, case: Case, **values: Any) -> VictimFile:
     """Return the file that stands for a listed household, which may have declared already."""
     key = files.derive_key("case", recovery.pk, case.pk)
     file, is_new = files.open_file(recovery=recovery, form_key=key, values=describe_case(case) | values)
@@ -38,7 +38,7 @@ def open_from_case(*, recovery: Recovery, case: Case, **values: Any) -> File:
     return join_survivors(file=merges.merge_files(file=file, other=twin) if twin else file)
 
 
-def join_survivors(*, file: File) -> File:
+def join_survivors(*, file: VictimFile) -> VictimFile:
     """The crisis follows the dead apart, but their household has one home, and a survivor stands for it."""
     case = file.household
     if not file.is_deceased:
@@ -55,7 +55,7 @@ def describe_case(case: Case) -> dict[str, Any]:
     return values
 
 
-def open_at_door(*, recovery: Recovery, door: Case) -> list[File]:
+def open_at_door(*, recovery: Recovery, door: Case) -> list[VictimFile]:
     """Return the files of a damaged house, after opening those of its known households."""
     for case in queries.select_cases(recovery).filter(queries.match_living_at(door.location)):
         open_from_case(recovery=recovery, case=case)
@@ -64,7 +64,7 @@ def open_at_door(*, recovery: Recovery, door: Case) -> list[File]:
     return queries.list_at(recovery, door.location)
 
 
-def join_known(*, file: File) -> File:
+def join_known(*, file: VictimFile) -> VictimFile:
     """Merge a declaration with the file, or else the listed household, that has its name, phone and home."""
     if twin := queries.find_twin(file):
         return merges.merge_files(file=file, other=twin)
@@ -76,7 +76,7 @@ def join_known(*, file: File) -> File:
 
 
 @transaction.atomic
-def link_case(*, file: File, case: Case, user: User | None) -> File:
+def link_case(*, file: VictimFile, case: Case, user: User | None) -> VictimFile:
     if user:
         rules.check_operate(file.recovery, user)
     other = queries.select_by_cases([case.pk]).filter(recovery=file.recovery).first()
@@ -128,13 +128,13 @@ def follow_register(*, recovery: Recovery) -> int:
     return len(new) + len(arrived) + len(gone)
 
 
-def _is_outdated(file: File, arrivals: Mapping[int, datetime]) -> bool:
+def _is_outdated(file: VictimFile, arrivals: Mapping[int, datetime]) -> bool:
     latest = max(arrivals.get(each.household.root_id, file.opened_at) for each in file.members)
     return not file.lodging or (latest > file.opened_at and not file.notes.filter(at__gte=latest).exists())
 
 
 @transaction.atomic
-def _move(file: File, lodging: str, note: str) -> None:
+def _move(file: VictimFile, lodging: str, note: str) -> None:
     values = {"lodging": lodging, "lodging_place": "", "has_news": file.has_news or file.is_checked, "closed_at": None}
     files.save_changes(files.reload(file), values, note)
 

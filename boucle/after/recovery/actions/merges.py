@@ -15,7 +15,7 @@ from boucle.after.recovery import rules
 from boucle.after.recovery.actions import erasure, files
 from boucle.after.recovery.actions.files import LODGING
 from boucle.after.recovery.enums import get_worst
-from boucle.after.recovery.models import File
+from boucle.after.recovery.models import VictimFile
 from boucle.after.recovery.queries import files as queries
 from boucle.during.cases.actions import links
 from boucle.during.cases.models import Case
@@ -40,7 +40,7 @@ COMBINED = (
 
 
 @transaction.atomic
-def merge_files(*, file: File, other: File, user: User | None = None) -> File:
+def merge_files(*, file: VictimFile, other: VictimFile, user: User | None = None) -> VictimFile:
     """Return the file that stands for both, with the newer answers and the worse damage."""
     if user:
         rules.check_operate(file.recovery, user)
@@ -60,14 +60,14 @@ def merge_files(*, file: File, other: File, user: User | None = None) -> File:
     return files.reload(kept)
 
 
-def list_separable(file: File) -> list[File]:
+def list_separable(file: VictimFile) -> list[VictimFile]:
     """Return one file for each merge. Those that came with it leave with it."""
     parts = [each for each in file.members[1:] if each.undo is not None]
     carried = {pk for each in parts for pk in (each.undo or {})["parts"]}
     return [each for each in parts if each.pk not in carried]
 
 
-def lend(kept: File, part: File, values: Mapping[str, Any]) -> None:
+def lend(kept: VictimFile, part: VictimFile, values: Mapping[str, Any]) -> None:
     """Change a file on the word of one that is merged into it, and remember how to undo that."""
     before = _serialize(kept)
     files.save_values(kept, values)
@@ -81,7 +81,7 @@ def lend(kept: File, part: File, values: Mapping[str, Any]) -> None:
 
 
 @transaction.atomic
-def separate_files(*, part: File, user: User) -> None:
+def separate_files(*, part: VictimFile, user: User) -> None:
     """Undo a merge, and the link between their cases that caused it."""
     rules.check_operate(part.recovery, user)
     kept = _undo(part, user)
@@ -95,19 +95,19 @@ def separate_files(*, part: File, user: User) -> None:
 
 def follow_link(*, case: Case, **kwargs: Any) -> None:
     """Entries that are one household have one file."""
-    kept: dict[int, File] = {}
+    kept: dict[int, VictimFile] = {}
     for file in queries.select_by_cases([case.pk]):
         first = kept.get(file.recovery_id)
         kept[file.recovery_id] = merge_files(file=first, other=file) if first else file
 
 
 def follow_separation(*, case_ids: Sequence[int], **kwargs: Any) -> None:
-    for part in File.objects.filter(merged_into__in=queries.select_by_cases(case_ids), undo__is_linked=True):
+    for part in VictimFile.objects.filter(merged_into__in=queries.select_by_cases(case_ids), undo__is_linked=True):
         if part.merged_into and part.household != part.merged_into.household:
             _undo(part, None)
 
 
-def _undo(part: File, user: User | None) -> File:
+def _undo(part: VictimFile, user: User | None) -> VictimFile:
     """What staff have entered since the merge stays."""
     files.lock(part.recovery)
     part.refresh_from_db()
@@ -120,22 +120,22 @@ def _undo(part: File, user: User | None) -> File:
         former["owner_id"] = None
     if not kept.recovery.recognitions.filter(pk=former.get("recognition_id") or 0).exists():
         former.pop("recognition_id", None)
-    File.objects.filter(pk=kept.pk).update(
+    VictimFile.objects.filter(pk=kept.pk).update(
         **former, sees_step=kept.sees_step or not former.keys().isdisjoint(STEP), version=kept.version + 1
     )
     kept.merged.filter(pk__in=part.undo["parts"]).update(merged_into=part)
-    File.objects.filter(pk=part.pk).update(merged_into=None, undo=None, sees_step=True, may_be_duplicate=False)
+    VictimFile.objects.filter(pk=part.pk).update(merged_into=None, undo=None, sees_step=True, may_be_duplicate=False)
     files.add_note(kept, site_gettext("File no. %(number)d is another household’s.") % {"number": part.pk}, user)
     return kept
 
 
-def _rank(file: File) -> tuple[int, ...]:
+def _rank(file: VictimFile) -> tuple[int, ...]:
     """A survivor comes first. Then a declaration names a household better than the night's unchecked notes."""
     is_identified = bool(file.household.name and file.household.address)
     return file.is_deceased, not is_identified, not file.is_checked, not file.is_declared, file.pk
 
 
-def _combine(older: File, newer: File) -> dict[str, Any]:
+def _combine(older: VictimFile, newer: VictimFile) -> dict[str, Any]:
     """The crisis only estimates what a declaration says."""
     first, second = (older, newer) if older.is_declared and not newer.is_declared else (newer, older)
     values = {name: getattr(first, name) or getattr(second, name) for name in ANSWERS}
@@ -155,6 +155,6 @@ def _combine(older: File, newer: File) -> dict[str, Any]:
     }
 
 
-def _serialize(file: File) -> dict[str, Any]:
+def _serialize(file: VictimFile) -> dict[str, Any]:
     values = {name: getattr(file, name) for name in COMBINED}
     return {name: value.isoformat() if isinstance(value, date) else value for name, value in values.items()}

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import files
-from boucle.after.recovery.models import File, Notice, Recognition
+from boucle.after.recovery.models import Notice, Recognition, VictimFile
 from boucle.after.recovery.queries import deadlines, recoveries
 from boucle.after.recovery.queries import files as queries
 from boucle.foundation.accounts.models import User
@@ -26,7 +26,7 @@ SMS_REPORT_DELAY = timedelta(days=7)  # by then a gateway has reported any failu
 LAST_REMINDER_DAYS = 3
 
 
-def send_link(*, file: File) -> Notified:
+def send_link(*, file: VictimFile) -> Notified:
     with translation.override(file.language or settings.LANGUAGE_CODE):
         text = _("%(place)s: your damage is on file. You must also declare it to your insurer.")
         text %= {"place": file.recovery.territory.name}
@@ -72,7 +72,7 @@ def start_again(*, recognition: Recognition) -> None:
 
 @transaction.atomic
 @site_language()
-def record_call(*, file: File, recognition: Recognition, user: User) -> None:
+def record_call(*, file: VictimFile, recognition: Recognition, user: User) -> None:
     rules.check_operate(file.recovery, user)
     files.lock(file.recovery)
     Notice.objects.update_or_create(file=file, recognition=recognition, defaults={"is_settled": True})
@@ -100,7 +100,7 @@ def remind_of_deadlines() -> None:
                 )
 
 
-def _select_waiting(recognition: Recognition) -> QuerySet[File]:
+def _select_waiting(recognition: Recognition) -> QuerySet[VictimFile]:
     return queries.select_victims(recognition).exclude(contact=None).exclude(notices__recognition=recognition)
 
 
@@ -108,7 +108,7 @@ def _build_prefix(recognition: Recognition) -> str:
     return f"recognition:{recognition.pk}:"
 
 
-def _notify(file: File, key: str, subject: str, text: str) -> Notified:
+def _notify(file: VictimFile, key: str, subject: str, text: str) -> Notified:
     """Whoever declared gets the link of their own declaration. No message goes to the phone of the dead."""
     everybody = Notified()
     reached = {""}

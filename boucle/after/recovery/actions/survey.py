@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import files, households
 from boucle.after.recovery.enums import STRICKEN, Damage, get_worst
-from boucle.after.recovery.models import File, Recovery, Visit
+from boucle.after.recovery.models import Recovery, VictimFile, Visit
 from boucle.after.recovery.queries import files as queries
 from boucle.during.cases.enums import CaseKind, Instruction
 from boucle.during.cases.models import Case
@@ -119,12 +119,12 @@ def mark_door(*, visit: Visit, damage: str, team: Team) -> None:
             )
 
 
-def _rests_on_marks_alone(file: File) -> bool:
+def _rests_on_marks_alone(file: VictimFile) -> bool:
     return file.version == 1 and not (file.is_declared or file.is_checked)
 
 
-def _correct(file: File, damage: str, note: str) -> None:
-    stored = File.objects.filter(pk=file.pk)
+def _correct(file: VictimFile, damage: str, note: str) -> None:
+    stored = VictimFile.objects.filter(pk=file.pk)
     is_over = damage == Damage.NONE and not file.lodging
     stored.update(damage=damage, closed_at=clock.now() if is_over else None)
     files.add_note(file, note)

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.after.recovery.engine.regimes import Regime, Rule, load_regimes
 from boucle.after.recovery.enums import Decision
-from boucle.after.recovery.models import Correction, File, Recognition, Recovery
+from boucle.after.recovery.models import Correction, Recognition, Recovery, VictimFile
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Zone
 from boucle.foundation.core import clock, formatting
@@ -172,7 +172,7 @@ def list_standings(recovery: Recovery) -> list[Standing]:
     ]
 
 
-def list_own_standings(file: File) -> list[Standing]:
+def list_own_standings(file: VictimFile) -> list[Standing]:
     return [each for each in list_standings(file.recovery) if file.recognition_id in (None, each.recognition.pk)]
 
 

@@ -9,11 +9,11 @@ from django.db.models import Count, F, Prefetch, Q, QuerySet, When
 from django.db.models.functions import Coalesce
 
 from boucle.after.recovery.enums import AT_HOME, AWAY, SETTLED, STRICKEN, Damage, Lodging
-from boucle.after.recovery.models import File, Notice, Recognition, Recovery, Visit
+from boucle.after.recovery.models import Notice, Recognition, Recovery, VictimFile, Visit
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine import matching
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Household
+from boucle.during.crisis.models import Stay
 from boucle.foundation.core import clock, person_names
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
@@ -39,28 +39,28 @@ HAS_SENT_SMS = Q(sms__status__in=(Status.SENT, Status.DELIVERED))
 IS_NOTIFIED = Q(is_settled=True) | Q(email__sent_at__isnull=False) | HAS_SENT_SMS
 
 
-def select_files(recovery: Recovery) -> QuerySet[File]:
+def select_files(recovery: Recovery) -> QuerySet[VictimFile]:
     return recovery.files.filter(merged_into=None)
 
 
-def with_households(files: QuerySet[File]) -> QuerySet[File]:
+def with_households(files: QuerySet[VictimFile]) -> QuerySet[VictimFile]:
     return files.select_related("contact", "case__merged_into")
 
 
-def with_members(files: QuerySet[File]) -> QuerySet[File]:
+def with_members(files: QuerySet[VictimFile]) -> QuerySet[VictimFile]:
     """Load what `File.phones` and `File.emails` read."""
-    return with_households(files).prefetch_related(Prefetch("merged", with_households(File.objects.all())))
+    return with_households(files).prefetch_related(Prefetch("merged", with_households(VictimFile.objects.all())))
 
 
-def match_members(file: File) -> Q:
+def match_members(file: VictimFile) -> Q:
     """Match the notes or photos of a file, and of those merged into it."""
-    return Q(file__in=File.objects.filter(Q(pk=file.pk) | Q(merged_into=file)))
+    return Q(file__in=VictimFile.objects.filter(Q(pk=file.pk) | Q(merged_into=file)))
 
 
-def select_by_cases(root_ids: Sequence[int]) -> QuerySet[File]:
+def select_by_cases(root_ids: Sequence[int]) -> QuerySet[VictimFile]:
     """Select the files, of any event, that stand for these cases."""
     rows = Case.objects.filter(Q(pk__in=root_ids) | Q(merged_into__in=root_ids))
-    return File.objects.filter(pk__in=File.objects.filter(case__in=rows).values_list(MAIN))
+    return VictimFile.objects.filter(pk__in=VictimFile.objects.filter(case__in=rows).values_list(MAIN))
 
 
 def match_roofless() -> Q:
@@ -93,7 +93,7 @@ def count_files(recovery: Recovery) -> dict[str, int]:
     return select_files(recovery).aggregate(**{name: Count("pk", filter=each) for name, each in conditions.items()})
 
 
-def rank(files: QuerySet[File]) -> QuerySet[File]:
+def rank(files: QuerySet[VictimFile]) -> QuerySet[VictimFile]:
     gravity = Switch(
         When(lodging=Lodging.NOWHERE, then=0),
         When(match_roofless(), then=1),
@@ -105,10 +105,10 @@ def rank(files: QuerySet[File]) -> QuerySet[File]:
     return files.prefetch_related("contact", "owner", "case__merged_into").order_by(gravity, *dates, "pk")
 
 
-def search(files: QuerySet[File], typed: str) -> QuerySet[File]:
+def search(files: QuerySet[VictimFile], typed: str) -> QuerySet[VictimFile]:
     """Select by the name, address, phone or number of a file, or of one that is merged into it."""
     wanted = matching.Query(typed)
-    members = File.objects.filter(Q(pk__in=files) | Q(merged_into__in=files))
+    members = VictimFile.objects.filter(Q(pk__in=files) | Q(merged_into__in=files))
     found = set()
     for path in ("case__", "case__merged_into__"):
         described = (f"{path}name", stored.build_search_text("address", path), f"{path}phones")
@@ -117,12 +117,14 @@ def search(files: QuerySet[File], typed: str) -> QuerySet[File]:
     return files.filter(pk__in=found)
 
 
-def select_commune_files(recovery: Recovery) -> QuerySet[File]:
-    files = File.objects.filter(recovery__territory=recovery.territory_id, contact__isnull=False, merged_into=None)
+def select_commune_files(recovery: Recovery) -> QuerySet[VictimFile]:
+    files = VictimFile.objects.filter(
+        recovery__territory=recovery.territory_id, contact__isnull=False, merged_into=None
+    )
     return with_households(files).select_related("recovery__situation", "recovery__territory")
 
 
-def select_lookalikes(file: File) -> QuerySet[File]:
+def select_lookalikes(file: VictimFile) -> QuerySet[VictimFile]:
     """Select the commune's other files, of any event, that share the building, the name, the phone or the email."""
     household = file.household
     is_alike = _match_building(household.location)
@@ -132,11 +134,11 @@ def select_lookalikes(file: File) -> QuerySet[File]:
         is_alike |= Q(case__phones__contains=number)
     if file.email:
         is_alike |= Q(contact__email__iexact=file.email)
-    alike = File.objects.filter(is_alike, recovery__territory=file.recovery.territory_id)
+    alike = VictimFile.objects.filter(is_alike, recovery__territory=file.recovery.territory_id)
     return select_commune_files(file.recovery).filter(pk__in=alike.values_list(MAIN)).exclude(pk=file.pk)
 
 
-def list_duplicates(file: File) -> list[File]:
+def list_duplicates(file: VictimFile) -> list[VictimFile]:
     """Return the lookalikes in the same event, except those that are known to be other people."""
     others = select_lookalikes(file).filter(recovery=file.recovery_id)
     return [each for each in others if not _are_apart(file.household, each.household)]
@@ -151,7 +153,7 @@ def _share_phone(one: Case, other: Case) -> bool:
     return not set(one.phones.splitlines()).isdisjoint(other.phones.splitlines())
 
 
-def find_twin(file: File) -> File | None:
+def find_twin(file: VictimFile) -> VictimFile | None:
     others = list_duplicates(file) if file.may_be_duplicate and file.household.phones else []
     twins = (other for other in others for each in other.members if is_same_household(each.household, file.household))
     return next(twins, None)
@@ -163,7 +165,7 @@ def is_same_household(one: Case, other: Case) -> bool:
     return has_name and _share_phone(one, other) and one.location.is_same_home(other.location)
 
 
-def list_at(recovery: Recovery, house: Address) -> list[File]:
+def list_at(recovery: Recovery, house: Address) -> list[VictimFile]:
     return list(with_households(select_files(recovery).filter(_match_building(house))))
 
 
@@ -176,7 +178,7 @@ def _match_building(address: Address) -> Q:
     return Q((f"case__{lookup}", value)) | Q((f"case__merged_into__{lookup}", value))
 
 
-def get_building(file: File) -> str:
+def get_building(file: VictimFile) -> str:
     """Return the key of a file's building, unless it is not identified."""
     address = file.household.location
     return "" if address.is_doubtful else address.key
@@ -196,7 +198,7 @@ def select_listed(recovery: Recovery) -> QuerySet[Case]:
     Those whose commune a group does not know go to the commune that shelters them.
     """
     roots = cases_queries.select_roots(cases_queries.select_all(recovery.situation))
-    hosted = Household.objects.filter(shelter__territory=recovery.territory_id, case__isnull=False).values_list(ROOT)
+    hosted = Stay.objects.filter(shelter__territory=recovery.territory_id, case__isnull=False).values_list(ROOT)
     is_own = Q(territory=recovery.territory_id) | Q(territory=recovery.situation.territory_id, pk__in=hosted)
     return cases_queries.select_roots(roots).filter(is_own).exclude(key__contains=":purged:")
 
@@ -217,9 +219,11 @@ def search_cases(recovery: Recovery, *typed: str) -> list[Case]:
 def attach_shelters(files: list[Any]) -> None:
     """Set each file's `shelter`: where the register has one of its cases now, if anywhere."""
     members = dict(
-        File.objects.filter(Q(pk__in=[each.pk for each in files]) | Q(merged_into__in=files)).values_list(ROOT, MAIN)
+        VictimFile.objects.filter(Q(pk__in=[each.pk for each in files]) | Q(merged_into__in=files)).values_list(
+            ROOT, MAIN
+        )
     )
-    stays = Household.objects.filter(Q(case__in=members) | Q(case__merged_into__in=members), left_at=None)
+    stays = Stay.objects.filter(Q(case__in=members) | Q(case__merged_into__in=members), left_at=None)
     shelters = {members[root]: name for root, name in stays.values_list(ROOT, "shelter__name")}
     for file in files:
         file.shelter = shelters.get(file.pk, "")
@@ -227,16 +231,16 @@ def attach_shelters(files: list[Any]) -> None:
 
 def list_arrivals(recovery: Recovery) -> dict[int, datetime]:
     """Return, by case, when those who are in a shelter last checked in."""
-    present = Household.objects.filter(left_at=None, case__isnull=False).order_by("arrived_at")
+    present = Stay.objects.filter(left_at=None, case__isnull=False).order_by("arrived_at")
     arrivals = dict(present.values_list(ROOT, "arrived_at"))
     return {pk: arrivals[pk] for pk in select_listed(recovery).filter(pk__in=arrivals).values_list("pk", flat=True)}
 
 
-def list_departed(recovery: Recovery) -> list[File]:
+def list_departed(recovery: Recovery) -> list[VictimFile]:
     """Return the files that say "in a shelter", although the register has checked them out since their last note."""
     said = select_files(recovery).filter(IS_OPEN, lodging=Lodging.SHELTER)
     members = dict(recovery.files.filter(Q(pk__in=said) | Q(merged_into__in=said)).values_list(ROOT, MAIN))
-    stays = Household.objects.filter(Q(case__in=members) | Q(case__merged_into__in=members))
+    stays = Stay.objects.filter(Q(case__in=members) | Q(case__merged_into__in=members))
     rows = stays.order_by(F("left_at").asc(nulls_last=True)).values_list(ROOT, "left_at")
     latest = {members[root]: left_at for root, left_at in rows}
     left = said.filter(pk__in=[pk for pk, left_at in latest.items() if left_at])
@@ -244,32 +248,32 @@ def list_departed(recovery: Recovery) -> list[File]:
 
 
 def match_followed_cases() -> Q:
-    followed = File.objects.filter(case__isnull=False).values_list(ROOT)
+    followed = VictimFile.objects.filter(case__isnull=False).values_list(ROOT)
     return Q(pk__in=followed) | Q(merged_into__in=followed) | Q(pk__in=Visit.objects.values("door"))
 
 
 def match_unfit_cases(situation: Situation) -> Q:
     unfit = _select_readable(situation).filter(damage=Damage.UNINHABITABLE).exclude(lodging__in=SETTLED)
-    return Q(pk__in=File.objects.filter(Q(pk__in=unfit) | Q(merged_into__in=unfit)).values("case"))
+    return Q(pk__in=VictimFile.objects.filter(Q(pk__in=unfit) | Q(merged_into__in=unfit)).values("case"))
 
 
 def match_cases_at_home(situation: Situation) -> Q:
     return Q(pk__in=_select_readable(situation).filter(lodging__in=AT_HOME).values_list(ROOT))
 
 
-def _select_readable(situation: Situation) -> QuerySet[File]:
+def _select_readable(situation: Situation) -> QuerySet[VictimFile]:
     """Select the open files, of any event, that a crisis may use. An exercise names no real person."""
     is_granted = match_granting([situation.territory_id], GroupAccess.ACT, "recovery__territory")
-    files = File.objects.filter(IS_OPEN, is_granted, merged_into=None)
+    files = VictimFile.objects.filter(IS_OPEN, is_granted, merged_into=None)
     return files if situation.nature in PUBLIC_NATURES else files.none()
 
 
-def select_victims(recognition: Recognition) -> QuerySet[File]:
+def select_victims(recognition: Recognition) -> QuerySet[VictimFile]:
     """A closed file counts too: a household that is back home still has its claim to make."""
     is_concerned = Q(recognition=None) | Q(recognition=recognition)
     return select_files(recognition.recovery).filter(MAY_BE_VICTIM, is_concerned)
 
 
-def select_unnotified(recognition: Recognition) -> QuerySet[File]:
+def select_unnotified(recognition: Recognition) -> QuerySet[VictimFile]:
     notified = Notice.objects.filter(IS_NOTIFIED, recognition=recognition).values("file")
     return select_victims(recognition).exclude(contact=None).exclude(pk__in=notified)

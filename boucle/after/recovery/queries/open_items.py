@@ -9,14 +9,14 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.after.recovery.models import File, Recovery
+from boucle.after.recovery.models import Recovery, VictimFile
 from boucle.after.recovery.queries import files, recoveries
 from boucle.foundation.core.open_items import Words
 from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
 
 
 def list_kinds() -> list[Kind]:
-    opened = File.objects.filter(files.IS_OPEN, recovery=OuterRef("pk"), merged_into=None)
+    opened = VictimFile.objects.filter(files.IS_OPEN, recovery=OuterRef("pk"), merged_into=None)
     waiting = opened.filter(files.NEEDS_LODGING | files.IS_TO_CHECK)
     lodged = opened.filter(lodging_until__isnull=False).order_by("lodging_until")
     kind = Kind(
@@ -34,7 +34,7 @@ def list_kinds() -> list[Kind]:
             url=reverse("recovery:files", args=[recovery.pk]),
             is_assignable=False,
         ),
-        watches=[Watch(Recovery), Watch(File, field="recovery")],
+        watches=[Watch(Recovery), Watch(VictimFile, field="recovery")],
         is_routine=True,
     )
     return [kind]

@@ -15,7 +15,7 @@ from boucle.after.recovery import exports, rules
 from boucle.after.recovery.actions import declarations, households, merges
 from boucle.after.recovery.actions import files as actions
 from boucle.after.recovery.forms.files import CloseForm, DeskForm, FileForm, FollowUpForm, IdentityForm
-from boucle.after.recovery.models import File, Note, Photo, Recovery
+from boucle.after.recovery.models import Note, Photo, Recovery, VictimFile
 from boucle.after.recovery.queries import deadlines, recoveries
 from boucle.after.recovery.queries import files as queries
 from boucle.after.recovery.views import lookups, uploads
@@ -136,7 +136,7 @@ def close_file(request: MemberRequest, number: int, pk: int) -> HttpResponse:
     file = _get_file(request, number, pk)
     lede = _("It is erased %(days)d days later. Until then, the household is still told of decisions.")
     lede %= {"days": rules.RETENTION.days}
-    if File.objects.filter(queries.IS_DISPLACED, pk=pk).exists():
+    if VictimFile.objects.filter(queries.IS_DISPLACED, pk=pk).exists():
         lede = f"{_('This household is not back home.')} {lede}"
     form = _build_form(request, CloseForm, file)
     return _edit(
@@ -207,23 +207,25 @@ def export_victims(request: MemberRequest, number: int) -> HttpResponse:
     return uploads.send_spreadsheet("sinistres", exports.iter_victim_rows(victims))
 
 
-def _get_file(request: MemberRequest, number: int, pk: int) -> File:
+def _get_file(request: MemberRequest, number: int, pk: int) -> VictimFile:
     file = get_object_or_404(queries.with_members(lookups.get_recovery(request, number).files.all()), pk=pk)
     return _show(request, [file])[0]
 
 
-def _show(request: MemberRequest, files: list[File]) -> list[File]:
+def _show(request: MemberRequest, files: list[VictimFile]) -> list[VictimFile]:
     lookups.log_access(request, files)
     queries.attach_shelters(files)
     return files
 
 
-def _build_form(request: MemberRequest, form: type[FileForm], file: File) -> FileForm:
+def _build_form(request: MemberRequest, form: type[FileForm], file: VictimFile) -> FileForm:
     initial = model_to_dict(file) | _describe_household(file) | {"seen": file.version}
     return form(get_post_data(request), recovery=file.recovery, initial=initial)
 
 
-def _edit(request: MemberRequest, file: File, form: FileForm, values: dict[str, Any], **page: Any) -> HttpResponse:
+def _edit(
+    request: MemberRequest, file: VictimFile, form: FileForm, values: dict[str, Any], **page: Any
+) -> HttpResponse:
     def save(data: dict[str, Any]) -> None:
         note = data.get("note", "")
         if declarations.follow_up(
@@ -240,7 +242,9 @@ def _prefill(request: MemberRequest, recovery: Recovery) -> dict[str, Any]:
     if case := queries.select_cases(recovery).filter(pk=params.parse_int(request.GET.get("case"), 0)).first():
         access.log_access(situation=recovery.situation, cases=[case], user=request.user)
         return (
-            households.describe_case(case) | _describe_household(File(recovery=recovery, case=case)) | {"case": case.pk}
+            households.describe_case(case)
+            | _describe_household(VictimFile(recovery=recovery, case=case))
+            | {"case": case.pk}
         )
     if (
         earlier := queries.select_commune_files(recovery)
@@ -253,7 +257,7 @@ def _prefill(request: MemberRequest, recovery: Recovery) -> dict[str, Any]:
     return {}
 
 
-def _describe_household(file: File) -> dict[str, Any]:
+def _describe_household(file: VictimFile) -> dict[str, Any]:
     case = file.household
     return {
         "name": case.name,
@@ -264,7 +268,7 @@ def _describe_household(file: File) -> dict[str, Any]:
     }
 
 
-def _describe(request: MemberRequest, file: File) -> dict[str, Any]:
+def _describe(request: MemberRequest, file: VictimFile) -> dict[str, Any]:
     recovery = file.recovery
     lookalikes = _show(request, list(queries.select_lookalikes(file)[: queries.MAX_FOUND]))
     name = Name(file.household.name)

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from django.shortcuts import get_object_or_404
 
 from boucle.after.recovery import rules
-from boucle.after.recovery.models import File, Recovery
+from boucle.after.recovery.models import Recovery, VictimFile
 from boucle.after.recovery.queries.recoveries import select_recoveries
 from boucle.foundation.accounts.rules import check_coordinate
 from boucle.foundation.accounts.views.current_user import MemberRequest
@@ -28,5 +28,5 @@ def get_coordinated_recovery(request: MemberRequest, number: int) -> Recovery:
     return recovery
 
 
-def log_access(request: MemberRequest, shown: Iterable[File]) -> None:
+def log_access(request: MemberRequest, shown: Iterable[VictimFile]) -> None:
     log_contact_access(contacts=[each.contact for each in shown if each.contact], reader=request.user)

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import declarations
 from boucle.after.recovery.forms.files import DeclarationForm, NewsForm
-from boucle.after.recovery.models import File, Recovery
+from boucle.after.recovery.models import Recovery, VictimFile
 from boucle.after.recovery.queries import deadlines, recoveries
 from boucle.after.recovery.views import uploads
 from boucle.foundation.core import page_cache
@@ -43,7 +43,7 @@ def declare(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     visitor = get_visitor(request)
     form = DeclarationForm(get_post_data(request), recovery=recovery, visitor=visitor)
 
-    def save(data: dict[str, Any]) -> File:
+    def save(data: dict[str, Any]) -> VictimFile:
         guard_actions.record_submission(network=visitor.network)
         values = form.values
         return declarations.declare(
@@ -101,8 +101,8 @@ def _get_recovery(request: HttpRequest, slug: str, number: int) -> Recovery:
     return get_object_or_404(recoveries.select_recoveries(), pk=number, territory=layout.enter_territory(request, slug))
 
 
-def _get_own_file(request: HttpRequest, key: str) -> File:
-    file = get_object_or_404(File, link_key=key)
+def _get_own_file(request: HttpRequest, key: str) -> VictimFile:
+    file = get_object_or_404(VictimFile, link_key=key)
     if (file.merged_into or file).contact is None:
         raise Http404
     layout.set_page_territory(request, file.recovery.territory)

@@ -10,11 +10,11 @@ from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import files
-from boucle.after.recovery.models import File, Upload
+from boucle.after.recovery.models import Upload, VictimFile
 from boucle.foundation.core import attachments, downloads, xlsx_writer
 
 
-def save_photos(request: HttpRequest, file: File, *, is_from_household: bool = False) -> int:
+def save_photos(request: HttpRequest, file: VictimFile, *, is_from_household: bool = False) -> int:
     """Keep each photo that can be read, name the others, and return how many were kept."""
     uploads = request.FILES.getlist("photos")
     photos = []

@@ -16,7 +16,7 @@ from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models.nodes import MAX_MINUTES, Dependency, Service
 from boucle.before.plans.models import Plan
 from boucle.before.town.enums import MEETING_PLACES, StakeType
-from boucle.before.town.models import Refuge, Stake
+from boucle.before.town.models import Refuge, Site
 from boucle.before.town.records.queries import select_records
 from boucle.foundation.core import text
 from boucle.foundation.core.columns import fit
@@ -40,7 +40,7 @@ NETWORKS: dict[str, str] = {Kind.FEEDER: GRID, Kind.SUBSTATION: GRID, Kind.RESER
 
 
 @dataclass(frozen=True)
-class Site:
+class VitalSite:
     code: str
     name: str
     kind: str = Kind.OTHER
@@ -62,31 +62,31 @@ class Reserve:
 
 @dataclass
 class Draft:
-    sites: list[Site]
+    sites: list[VitalSite]
     needs: dict[tuple[str, str], Reserve] = field(default_factory=dict)  # by (service, supplier)
 
 
-def list_sites(plan: Plan) -> list[Site]:
+def list_sites(plan: Plan) -> list[VitalSite]:
     """Return the town's sites, vital ones first."""
     post = _("Municipal crisis centre") if plan.territory.country == "BE" else _("Municipal command post")
-    stakes = select_records(Stake, plan.territory).exclude(variety__in=MEETING_PLACES)
+    stakes = select_records(Site, plan.territory).exclude(variety__in=MEETING_PLACES)
     shelters = select_records(Refuge, plan.territory)
     # Rows about vulnerable people may name them, so they stay in the plan.
     sites = [*map(_convert_stake, stakes.exclude(variety=StakeType.VULNERABLE)), *map(_convert_shelter, shelters)]
     if not any(map(_pumps_drinking_water, sites)):
-        sites.append(Site(PUMP, _("Drinking water pumps"), Kind.PUMP))
-    return [Site(POST, post), *sorted(sites, key=lambda site: not site.is_vital)]
+        sites.append(VitalSite(PUMP, _("Drinking water pumps"), Kind.PUMP))
+    return [VitalSite(POST, post), *sorted(sites, key=lambda site: not site.is_vital)]
 
 
 def build_draft(plan: Plan, answers: dict[str, Any]) -> Draft:
     people = plan.territory.population
     country = plan.territory.country
     sites = [site for site in list_sites(plan) if site.code != PUMP or answers["water"] != "gravity"]
-    sites.append(Site(MOBILE, _("Mobile phone network"), Kind.MAST, people))
+    sites.append(VitalSite(MOBILE, _("Mobile phone network"), Kind.MAST, people))
     if answers["devices"] != 0:
-        sites.append(Site(DEVICES, _("Medical devices at home"), Kind.DEVICES, answers["devices"]))
-    grid = Site(GRID, _("Mains electricity"), Kind.FEEDER, people, is_vital=False)
-    draft = Draft([grid, Site(WATER, _("Tap water"), Kind.RESERVOIR, people), *sites])
+        sites.append(VitalSite(DEVICES, _("Medical devices at home"), Kind.DEVICES, answers["devices"]))
+    grid = VitalSite(GRID, _("Mains electricity"), Kind.FEEDER, people, is_vital=False)
+    draft = Draft([grid, VitalSite(WATER, _("Tap water"), Kind.RESERVOIR, people), *sites])
     for site in sites:
         if site.kind in NETWORKS:
             draft.needs[site.code, NETWORKS[site.kind]] = _declare(0)
@@ -110,7 +110,7 @@ def compile_draft(draft: Draft) -> inventory_queries.Town:
     return inventory_queries.build_town(list(services.values()), needs, is_whole=True)
 
 
-def _build_service(site: Site) -> Service:
+def _build_service(site: VitalSite) -> Service:
     return Service(
         pk=-zlib.crc32(site.code.encode()),  # the same at each reading, and never that of a stored service
         code=site.code,
@@ -125,26 +125,28 @@ def _build_service(site: Site) -> Service:
     )
 
 
-def _convert_stake(stake: Stake) -> Site:
+def _convert_stake(stake: Site) -> VitalSite:
     is_utility = stake.variety in UTILITY_TYPES
     guess = kinds.find_kind(stake.name, KIND_SYNONYMS) if is_utility else ""
     kind = SITE_KINDS.get(stake.variety) or guess or Kind.OTHER
     is_vital = is_utility or kind in VITAL_KINDS
-    return Site(f"site-{stake.pk}", stake.name, kind, stake.people, (stake.lat, stake.lon), is_vital)
+    return VitalSite(f"site-{stake.pk}", stake.name, kind, stake.people, (stake.lat, stake.lon), is_vital)
 
 
-def _convert_shelter(shelter: Refuge) -> Site:
+def _convert_shelter(shelter: Refuge) -> VitalSite:
     hours = shelter.hours_without_power
     point = (shelter.lat, shelter.lon)
     minutes = None if hours is None else round(min(max(60 * hours, 0), MAX_MINUTES))
-    return Site(f"shelter-{shelter.pk}", shelter.name, Kind.OTHER, shelter.seats or shelter.beds, point, True, minutes)
+    return VitalSite(
+        f"shelter-{shelter.pk}", shelter.name, Kind.OTHER, shelter.seats or shelter.beds, point, True, minutes
+    )
 
 
-def _pumps_drinking_water(site: Site) -> bool:
+def _pumps_drinking_water(site: VitalSite) -> bool:
     return site.kind == Kind.PUMP and not {"relevage", "usees", "demergement"} & set(text.tokenize(site.name))
 
 
-def _choose_backup(site: Site, answer: str, country: str) -> Reserve:
+def _choose_backup(site: VitalSite, answer: str, country: str) -> Reserve:
     if answer not in ("", UNTIMED):
         return _declare(round(60 * float(answer)))
     if site.minutes is not None and (site.minutes or answer != UNTIMED):

@@ -20,7 +20,7 @@ MAX_SITES_ASKED = 500  # a request may post only so many fields; further sites k
 class GeneratorField(forms.ChoiceField):
     is_conditional = True  # hides “(optional)”: the first choice says as much
 
-    def __init__(self, site: draft.Site, stored: str) -> None:
+    def __init__(self, site: draft.VitalSite, stored: str) -> None:
         default = str(UNKNOWN[1])
         if site.minutes is not None:
             default = _("As in the plan: %(delay)s") % {"delay": formatting.format_duration(site.minutes)}

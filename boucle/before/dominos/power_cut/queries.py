@@ -29,7 +29,7 @@ MAX_LIST_LENGTH = 2400  # characters; three lists must fit in a section's staff 
 
 @dataclass(frozen=True)
 class Outcome:
-    site: draft.Site
+    site: draft.VitalSite
     is_assumed: bool
     minute: int = 0  # since the cut began
     cause: str = ""
@@ -138,7 +138,7 @@ def _find_losses(town: draft.Draft, duration: int) -> dict[str, Outcome]:
     return found
 
 
-def _format_cause(reserve: draft.Reserve, supplier: draft.Site) -> str:
+def _format_cause(reserve: draft.Reserve, supplier: draft.VitalSite) -> str:
     if supplier.code != draft.GRID:
         message = _("Lasts %(delay)s without “%(name)s”.") if reserve.likely else _("Stops with “%(name)s”.")
         return message % {"delay": formatting.format_duration(reserve.likely), "name": supplier.name}

@@ -13,7 +13,7 @@ from boucle.before.plans.interview import model_text
 from boucle.before.plans.interview.imported import is_role
 from boucle.before.plans.models import Measure, Plan
 from boucle.before.plans.queries import REMOVED_STATES
-from boucle.before.town.models import Holder, Person, Reserve
+from boucle.before.town.models import Holder, Reserve, Role
 from boucle.before.town.records import on_call
 from boucle.before.town.records.queries import identify, select_records
 from boucle.foundation.accounts import queries as accounts_queries
@@ -107,10 +107,10 @@ def map_partners(plan: Plan, users: Sequence[User]) -> dict[User, Territory]:
     return {each.user: each.territory for each in scopes.select_related("user", "territory")}
 
 
-def list_mayors(plan: Plan) -> list[Person]:
+def list_mayors(plan: Plan) -> list[Role]:
     """Return the mayor of each commune with which the plan is shared."""
     towns = plan.shared_with.exclude(group_access=GroupAccess.NONE)
-    roles = Person.objects.filter(town__in=towns, is_retired=False, stands_in_for=None).exclude(contact=None)
+    roles = Role.objects.filter(town__in=towns, is_retired=False, stands_in_for=None).exclude(contact=None)
     return [
         role
         for role in roles.select_related("town", "contact__holder__account")
@@ -120,7 +120,7 @@ def list_mayors(plan: Plan) -> list[Person]:
 
 def select_bystanders(town_ids: Collection[int]) -> QuerySet[User]:
     """Select the members who hold no role in a town that has a call order. They are told, but not called in."""
-    reachable = Person.objects.filter(town__in=town_ids, is_retired=False, rank__isnull=False, contact__phone__gt="")
+    reachable = Role.objects.filter(town__in=town_ids, is_retired=False, rank__isnull=False, contact__phone__gt="")
     holders = Holder.objects.filter(Holder.IS_CURRENT, town__in=town_ids).exclude(account=None)
     return User.objects.filter(scopes__territory__in=reachable.values("town")).exclude(pk__in=holders.values("account"))
 
@@ -128,15 +128,15 @@ def select_bystanders(town_ids: Collection[int]) -> QuerySet[User]:
 def list_people(plan: Plan) -> list[ListedPerson]:
     """Return the plan's directory and reserve contacts in alert order, merging the entries of one person."""
     is_listed = Q(section__in=select_active_sections(plan))
-    return _list_people(Person.objects.filter(is_listed), Reserve.objects.filter(is_listed), plan.territory.country)
+    return _list_people(Role.objects.filter(is_listed), Reserve.objects.filter(is_listed), plan.territory.country)
 
 
 def list_town_people(town: Territory) -> list[ListedPerson]:
     """Return the same for all of a town's contacts, whether or not a plan lists them."""
-    return _list_people(select_records(Person, town), select_records(Reserve, town), town.country)
+    return _list_people(select_records(Role, town), select_records(Reserve, town), town.country)
 
 
-def _list_people(directory: QuerySet[Person], reserves: QuerySet[Reserve], country: str) -> list[ListedPerson]:
+def _list_people(directory: QuerySet[Role], reserves: QuerySet[Reserve], country: str) -> list[ListedPerson]:
     people: list[ListedPerson] = []
     identities: dict[int, Identity] = {}  # kept, since parsing phone numbers is slow
     by_key: defaultdict[str, set[int]] = defaultdict(set)
@@ -185,7 +185,7 @@ def find_role_contacts(role: str, territory: Territory) -> list[Contact]:
     return [person.contact for person in people if person.contact and fold(role) in person.names]
 
 
-def _iter_directory_people(people: QuerySet[Person]) -> Iterator[ListedPerson]:
+def _iter_directory_people(people: QuerySet[Role]) -> Iterator[ListedPerson]:
     for person in people.select_related("contact").annotate(account_id=F("contact__holder__account")):
         yield ListedPerson(
             person.contact,

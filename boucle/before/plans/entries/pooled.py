@@ -18,7 +18,7 @@ from boucle.before.plans.entries.queries import select_active_sections
 from boucle.before.plans.enums import Hazard
 from boucle.before.plans.models import Plan, Section
 from boucle.before.town.enums import MEETING_PLACES, NEVER_OPEN_STAKES, Content, StakeType
-from boucle.before.town.models import Means, Refuge, Risk, Stake
+from boucle.before.town.models import Equipment, Refuge, Risk, Site
 from boucle.before.town.records import offers
 from boucle.before.town.records.queries import format_value
 from boucle.foundation.documents.blocks import Table
@@ -61,7 +61,7 @@ def select_records(group: Territory, content: str) -> QuerySet[Any]:
     of_communes = {"town__in": _select_commune_ids(group), "is_retired": False}
     records: dict[str, QuerySet[Any]] = {
         Content.RISKS: Risk.objects.filter(**of_communes),
-        Content.STAKES: Stake.objects.filter(**of_communes).exclude(variety__in=(*NEVER_OPEN_STAKES, *MEETING_PLACES)),
+        Content.STAKES: Site.objects.filter(**of_communes).exclude(variety__in=(*NEVER_OPEN_STAKES, *MEETING_PLACES)),
         Content.MEANS: offers.select_offered_means(group),
         Content.REFUGES: offers.select_offered_refuges(group),
     }
@@ -99,7 +99,7 @@ def _build_risks(group: Territory, risks: QuerySet[Risk]) -> Table:
     return Table(_("Risks of the communes"), head, body, (False, True, False))
 
 
-def _build_sites(group: Territory, stakes: QuerySet[Stake]) -> Table:
+def _build_sites(group: Territory, stakes: QuerySet[Site]) -> Table:
     counted = stakes.order_by("town__name", "variety").values_list("town__name", "variety").annotate(Count("pk"))
     kinds: defaultdict[str, list[str]] = defaultdict(list)
     for town, site_type, count in counted:
@@ -108,7 +108,7 @@ def _build_sites(group: Territory, stakes: QuerySet[Stake]) -> Table:
     return Table(_("Sensitive sites of the communes"), (_("Commune"), _("Sensitive sites")), body)
 
 
-def _build_means(group: Territory, means: QuerySet[Means]) -> Table:
+def _build_means(group: Territory, means: QuerySet[Equipment]) -> Table:
     head = (pgettext("entry", "Name"), _("Commune"), _("How many"), _("Time to arrive (minutes)"))
     rows = _list_rows(means, ("name", "town", "quantity", "minutes"))
     return Table(_("Equipment pooled by the communes"), head, rows, (False, False, True, True))
@@ -120,7 +120,7 @@ def _build_shelters(group: Territory, refuges: QuerySet[Refuge]) -> Table:
     return Table(_("Shelters offered by the communes"), head, rows, (False, False, False, True, True))
 
 
-def _list_rows(records: Iterable[Means | Refuge], names: Sequence[str]) -> list[list[str]]:
+def _list_rows(records: Iterable[Equipment | Refuge], names: Sequence[str]) -> list[list[str]]:
     return [[each.town.name if name == "town" else format_value(each, name) for name in names] for each in records]
 
 

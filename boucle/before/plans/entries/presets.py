@@ -7,7 +7,7 @@ from typing import Any, TypeVar
 from django.db.models import Case, Q, QuerySet, When
 
 from boucle.before.plans.models import Message, Section
-from boucle.before.town.models import Means, Record, Refuge, Reserve, Risk
+from boucle.before.town.models import Equipment, Record, Refuge, Reserve, Risk
 from boucle.before.town.records.offers import match_offered
 from boucle.foundation.core import sms
 from boucle.foundation.lifecycle.enums import State
@@ -18,7 +18,7 @@ from boucle.foundation.territories.queries import profiles
 ACTIVE_STATES = (State.PROPOSED, State.RETURNED, State.PUBLISHED)
 IS_PUBLIC = Q(is_open=True, section__contribution__state=State.PUBLISHED, section__plan__opened_at__isnull=False)
 IS_IN_LEAFLET = Q(is_open=True, is_retired=False, town__leaflet__is_public=True, town__leaflet__is_limited=False)
-E = TypeVar("E", Refuge, Means, Reserve)
+E = TypeVar("E", Refuge, Equipment, Reserve)
 
 
 @dataclass(frozen=True)

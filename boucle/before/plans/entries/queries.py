@@ -14,7 +14,7 @@ from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import EntryChange, Message, Plan, Section
 from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.town.enums import Content, Ownership
-from boucle.before.town.models import Entry, Means, Person
+from boucle.before.town.models import Entry, Equipment, Role
 from boucle.before.town.records import offers
 from boucle.before.town.records.queries import format_value
 from boucle.before.town.records.types import EntryType
@@ -120,7 +120,7 @@ def select_readable(type_: EntryType, section_ids: list[int], *, is_staff: bool,
     """Select the entries that a reader may see, with the joins that display them. Only crisis staff get contacts."""
     entries: QuerySet[Any] = type_.objects.filter(section__in=section_ids).annotate(listed_in=F("section"))
     related = [name for name in ("territory", "stands_in_for") if name in type_.labels]
-    related += ["town"] if type_.model is Means else []
+    related += ["town"] if type_.model is Equipment else []
     if is_staff:
         return entries.select_related(*related, *(["contact"] if type_.has_contact else []))
     return entries.filter(match_shared(type_.model) if is_partner else Q(is_open=True)).select_related(*related)
@@ -162,7 +162,7 @@ def _group_rows(rows: Sequence[EntryRow], type_: EntryType) -> Iterator[EntryGro
 
 def _is_groups_own(entry: Entry) -> bool:
     """A group's own resources are not "municipal"."""
-    return isinstance(entry, Means) and entry.ownership == Ownership.OWN and entry.town.level != Level.COMMUNE
+    return isinstance(entry, Equipment) and entry.ownership == Ownership.OWN and entry.town.level != Level.COMMUNE
 
 
 def _sum_by_type(rows: Iterable[EntryRow]) -> list[tuple[Any, str]]:
@@ -191,7 +191,7 @@ def _format_total(counts: Sequence[int | None]) -> str:
 
 def _build_call_chain(rows: Sequence[EntryRow]) -> dict[str, Any]:
     """Return `chain` (the ranked people with their deputies) and `others` (the rest of the directory)."""
-    people = [row for row in rows if isinstance(row.entry, Person)]
+    people = [row for row in rows if isinstance(row.entry, Role)]
     deputies_by_id: dict[int, list[EntryRow]] = {}
     for row in people:
         deputies_by_id.setdefault(getattr(row.entry, "stands_in_for_id", None) or 0, []).append(row)
@@ -216,7 +216,7 @@ def _get_person_key(row: EntryRow) -> object:
     """Return a key for merging the rows of one person. Rows with a service phone or on-call periods are not merged."""
     entry = row.entry
     contact = row.contact
-    if not (isinstance(entry, Person) and contact and contact.name) or entry.public_phone or entry.on_call:
+    if not (isinstance(entry, Role) and contact and contact.name) or entry.public_phone or entry.on_call:
         return entry.pk
     return contact.name, contact.phone, contact.email
 
@@ -230,7 +230,7 @@ def _list_deputies(row: EntryRow, deputies_by_id: dict[int, list[EntryRow]], see
 
 
 def _get_rank(row: EntryRow) -> int | None:
-    return row.entry.rank if isinstance(row.entry, Person) else None
+    return row.entry.rank if isinstance(row.entry, Role) else None
 
 
 def find_plan(slug: str) -> Plan | None:
@@ -269,7 +269,7 @@ def list_all_entries(model: type[E], plan: Plan) -> list[tuple[Section, E]]:
 @dataclass(frozen=True)
 class Lender:
     town: Territory
-    means: list[Means]
+    means: list[Equipment]
 
 
 def list_lenders(town: Territory, *, is_staff: bool) -> list[Lender]:
@@ -279,16 +279,16 @@ def list_lenders(town: Territory, *, is_staff: bool) -> list[Lender]:
     """
     is_group = Q(level__in=(Level.EPCI, Level.BASIN)) | (Q(is_open=True) & ~Q(level=Level.COMMUNE))
     pooled = Q(ownership=Ownership.POOLED, is_retired=False)
-    is_public = Q(pk__in=Means.objects.filter(is_open=True, section__in=select_public_sections()).values("pk"))
+    is_public = Q(pk__in=Equipment.objects.filter(is_open=True, section__in=select_public_sections()).values("pk"))
     is_sharing = Q(town__in=town.shared_plans.values("territory")) & ~Q(town__group_access=GroupAccess.NONE)
     is_partner = Q(town__in=town.plans.values("shared_with")) & is_public
     is_offered = pooled & (Q(town=town) | is_sharing | is_partner)
     for group in Territory.objects.filter(is_group, inward__inside=town):
         is_offered |= Q(pk__in=offers.select_offered_means(group).order_by().values("pk"))
-    rows = Means.objects.filter(is_offered).select_related("town")
+    rows = Equipment.objects.filter(is_offered).select_related("town")
     if not is_staff:
         rows = rows.filter(is_public)
-    by_town: dict[Territory, list[Means]] = {}
+    by_town: dict[Territory, list[Equipment]] = {}
     for means in rows.order_by("town__name", "variety", "minutes", "name", "id"):
         by_town.setdefault(means.town, []).append(means)
     return sorted((Lender(*each) for each in by_town.items()), key=lambda each: each.town == town)
@@ -299,7 +299,7 @@ def find_verification_date(plan: Plan) -> date | None:
 
     Returns None unless every directory entry was verified within the last month.
     """
-    days = Person.objects.filter(section__in=select_active_sections(plan)).aggregate(
+    days = Role.objects.filter(section__in=select_active_sections(plan)).aggregate(
         first=Min("checked_on"), last=Max("checked_on"), lines=Count("pk"), checked=Count("checked_on")
     )
     first: date | None = days["first"]

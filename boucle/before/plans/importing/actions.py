@@ -20,7 +20,7 @@ from boucle.before.plans.models import Attachment, Plan, Section
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.town.enums import Content
 from boucle.before.town.importing import importer
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.commons.imports.report import Outcome
 from boucle.foundation.accounts.models import User
@@ -133,7 +133,7 @@ class _PlanBuilder:
             entry_set = SectionEntries(section)
             added = entries_editing.add_entries(entry_set=entry_set, user=self.user, drafts=drafts, validates=True)
             for deputy, holder in principals.items():
-                Person.objects.filter(pk=added[deputy].pk, stands_in_for=None).update(stands_in_for=added[holder].pk)
+                Role.objects.filter(pk=added[deputy].pk, stands_in_for=None).update(stands_in_for=added[holder].pk)
         self.result.entries += len(rows)
 
     def add_chapter(self, chapter: Chapter, parent: Section | None, *, holds_card: bool = False) -> Section:

@@ -15,7 +15,7 @@ from boucle.before.plans.interview import imported, model_text, queries
 from boucle.before.plans.sections.command_posts import list_command_posts
 from boucle.before.town.enums import MEETING_PLACES, Content, MeansType, Ownership, StakeType
 from boucle.before.town.importing.directory_import import get_details
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.before.town.records.actions import editing, locking
 from boucle.before.town.records.base_form import CONTACT_FIELDS
 from boucle.before.town.records.rows import Row, save_rows
@@ -69,7 +69,7 @@ class StepForm(forms.Form):
             if number <= count or self.data.get(f"{blank.key}{number}-{blank.shown[0]}")
         ]
 
-    def build_service_row(self, key: str, label: str, entry: Person | None) -> Row:
+    def build_service_row(self, key: str, label: str, entry: Role | None) -> Row:
         entry = entry or next((each for each in self.imported.directory if each.function == label), None)
         directory = self.imported.get_set(Content.DIRECTORY)
         return Row(key, str(entry or label), directory, ["public_phone"], entry, {"function": label})

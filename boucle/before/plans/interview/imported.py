@@ -14,7 +14,7 @@ from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Attachment, Plan, Regime, Scenario, Section
 from boucle.before.town.enums import Content
 from boucle.before.town.findings import engine as findings_engine
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.before.town.records.numbers import NATIONAL_PHONES, list_partner_lines
 from boucle.before.town.records.queries import find_town_hall, select_records
 from boucle.before.town.records.sets import EntrySet, TownEntries
@@ -133,10 +133,10 @@ class ImportedPlan:
         return next((each for each in self.sections if topic and re.search(topic, fold(str(each)))), None)
 
     @cached_property
-    def directory(self) -> Sequence[Person]:
+    def directory(self) -> Sequence[Role]:
         return self.list_entries(Content.DIRECTORY)
 
-    def find_role(self, key: str) -> Person | None:
+    def find_role(self, key: str) -> Role | None:
         if key == "deputy":
             mayor = self.find_role("director")
             return next((each for each in self.directory if mayor and each.stands_in_for_id == mayor.pk), None)
@@ -152,7 +152,7 @@ class ImportedPlan:
             services.pop("neighbours", None)
         return services
 
-    def find_service(self, key: str) -> Person | None:
+    def find_service(self, key: str) -> Role | None:
         """Return the first row of the directory that gives a number for this service of the model plan."""
         if key == "hall":  # many people work there, but only its own number may be printed for residents
             return find_town_hall(self.territory)

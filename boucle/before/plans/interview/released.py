@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from boucle.before.plans.interview import queries
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.before.town.records.rows import Row
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.territories.models import Territory
@@ -64,7 +64,7 @@ def _list_people(town: Territory, answers: queries.Answers) -> dict[str, dict[st
     sources = {
         "member": User.objects.filter(scopes__territory__inward__inside=town).values_list("pk", *PARTS),
         "invited": Invitation.objects.filter(territory=town).values_list("pk", *PARTS),
-        "listed": Person.objects.filter(town=town)
+        "listed": Role.objects.filter(town=town)
         .exclude(contact=None)
         .values_list("pk", *(f"contact__{each}" for each in PARTS)),
     }

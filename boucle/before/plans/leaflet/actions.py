@@ -6,7 +6,7 @@ from django.db import transaction
 
 from boucle.before.plans import actions
 from boucle.before.plans.leaflet import queries
-from boucle.before.town.models import Entry, Person, Refuge, Risk
+from boucle.before.town.models import Entry, Refuge, Risk, Role
 from boucle.before.town.records.actions import locking
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
@@ -30,5 +30,5 @@ def save_leaflet(*, town: Territory, user: User, is_public: bool, text: str | No
 
 def follow_records(*, entries: list[Entry], **kwargs: Any) -> None:
     """The leaflet shows records that no plan need list."""
-    if isinstance(record := entries[0], Risk | Refuge | Person):
+    if isinstance(record := entries[0], Risk | Refuge | Role):
         territories_actions.bump_revisions(territory_ids=[record.town_id])

@@ -12,7 +12,7 @@ from boucle.before.plans.cards import engine as cards_engine
 from boucle.before.plans.enums import Hazard
 from boucle.before.plans.models.plan import Plan
 from boucle.before.town.enums import Content, Discipline
-from boucle.before.town.models import Means, Person, Refuge, Reserve, Risk, Stake
+from boucle.before.town.models import Equipment, Refuge, Reserve, Risk, Role, Site
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 from boucle.foundation.situations.enums import Phase
@@ -46,9 +46,15 @@ class Section(models.Model):
 
     # The town's records that the section lists. `filter(section=…)` thus works on every type of entry.
     risks = models.ManyToManyField(Risk, related_name="sections", related_query_name="section", blank=True)
-    stakes = models.ManyToManyField(Stake, related_name="sections", related_query_name="section", blank=True)
-    persons = models.ManyToManyField(Person, related_name="sections", related_query_name="section", blank=True)
-    means = models.ManyToManyField(Means, related_name="sections", related_query_name="section", blank=True)
+    stakes = models.ManyToManyField(
+        Site, through="ListedSite", related_name="sections", related_query_name="section", blank=True
+    )
+    persons = models.ManyToManyField(
+        Role, through="ListedRole", related_name="sections", related_query_name="section", blank=True
+    )
+    means = models.ManyToManyField(
+        Equipment, through="ListedEquipment", related_name="sections", related_query_name="section", blank=True
+    )
     refuges = models.ManyToManyField(Refuge, related_name="sections", related_query_name="section", blank=True)
     reserves = models.ManyToManyField(Reserve, related_name="sections", related_query_name="section", blank=True)
 
@@ -168,3 +174,36 @@ class Measure(models.Model):
     def is_standing(self) -> bool:
         """Whether it lasts the whole crisis, such as keeping the log, so that nobody could ever tick it."""
         return cards_engine.is_standing(self.minutes, self.moment)
+
+
+class ListedRecord(models.Model):
+    """A join table, declared only so that its columns keep their released names."""
+
+    section = models.ForeignKey(Section, models.CASCADE, related_name="+")
+
+    class Meta:
+        abstract = True
+
+
+class ListedSite(ListedRecord):
+    stake = models.ForeignKey(Site, models.CASCADE, related_name="+")
+
+    class Meta:
+        db_table = "plans_section_stakes"
+        unique_together = [("section", "stake")]
+
+
+class ListedRole(ListedRecord):
+    person = models.ForeignKey(Role, models.CASCADE, related_name="+")
+
+    class Meta:
+        db_table = "plans_section_persons"
+        unique_together = [("section", "person")]
+
+
+class ListedEquipment(ListedRecord):
+    means = models.ForeignKey(Equipment, models.CASCADE, related_name="+")
+
+    class Meta:
+        db_table = "plans_section_means"
+        unique_together = [("section", "means")]

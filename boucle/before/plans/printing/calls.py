@@ -9,7 +9,7 @@ from boucle.before.plans.entries.queries import EntryRow
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.printing.content import PlanContent
 from boucle.before.town.enums import MEETING_PLACES, Content, StakeType
-from boucle.before.town.models import Person, Stake
+from boucle.before.town.models import Role, Site
 from boucle.before.town.records import numbers
 from boucle.foundation.core.text import fold
 
@@ -48,7 +48,7 @@ def list_services(whole_plan: PlanContent, keys: Sequence[str]) -> list[EntryRow
     named = [
         (row, fold(f"{row.entry.function} {row.entry.organisation}"))
         for row in whole_plan.people
-        if isinstance(row.entry, Person) and row.entry.public_phone not in numbers.NATIONAL_PHONES
+        if isinstance(row.entry, Role) and row.entry.public_phone not in numbers.NATIONAL_PHONES
     ]
     rows = [row for key in keys for row, name in named if re.search(model["service_patterns"][key], name)]
     return list({row.entry.pk: row for row in rows}.values())
@@ -56,5 +56,5 @@ def list_services(whole_plan: PlanContent, keys: Sequence[str]) -> list[EntryRow
 
 def list_sites(whole_plan: PlanContent, site_types: Collection[str] = SITE_TYPES) -> list[EntryRow]:
     rows = (row for each in whole_plan.sections if each.entry_list for row in each.entry_list.rows)
-    sites = {row.entry.pk: row for row in rows if isinstance(row.entry, Stake) and row.entry.variety in site_types}
+    sites = {row.entry.pk: row for row in rows if isinstance(row.entry, Site) and row.entry.variety in site_types}
     return list(sites.values())

@@ -19,7 +19,7 @@ from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.plans.sections import engine as sections_engine
 from boucle.before.plans.sections.command_posts import list_command_posts
 from boucle.before.town.enums import StakeType
-from boucle.before.town.models import Entry, Person, Stake
+from boucle.before.town.models import Entry, Role, Site
 from boucle.before.town.records import numbers
 from boucle.foundation.core import phones
 from boucle.foundation.core.text import fold
@@ -88,7 +88,7 @@ class PlanContent:
         return [entry for entry in self.iter_entries() if isinstance(entry, Card)]
 
     @cached_property
-    def command_posts(self) -> list[Stake]:
+    def command_posts(self) -> list[Site]:
         posts = list_command_posts(self.plan.territory, self.plan)
         return posts if self.is_private else [each for each in posts if each in self.iter_entries()]
 
@@ -107,7 +107,7 @@ class PlanContent:
     @property
     def people(self) -> list[entries_queries.EntryRow]:
         rows = (row for each in self.sections if each.entry_list for row in each.entry_list.rows)
-        return [row for row in rows if isinstance(row.entry, Person)]
+        return [row for row in rows if isinstance(row.entry, Role)]
 
     @property
     def chain(self) -> list[entries_queries.CallChainLink]:
@@ -115,7 +115,7 @@ class PlanContent:
 
     @property
     def has_directory(self) -> bool:
-        return any(isinstance(entry, Person) for entry in self.iter_entries())
+        return any(isinstance(entry, Role) for entry in self.iter_entries())
 
     def iter_entries(self) -> Iterable[Entry]:
         return dict.fromkeys(row.entry for each in self.sections if each.entry_list for row in each.entry_list.rows)
@@ -164,7 +164,7 @@ def _format_phones(entry: Entry, country: str) -> None:
     """Space out numbers that were typed with dots or without spaces. The entry is changed in memory only."""
     if (contact := getattr(entry, "contact", None)) and ONE_NUMBER.fullmatch(contact.phone):
         contact.phone = phones.format_for_display(contact.phone, country)
-    if isinstance(entry, Person) and ONE_NUMBER.fullmatch(entry.public_phone):
+    if isinstance(entry, Role) and ONE_NUMBER.fullmatch(entry.public_phone):
         entry.public_phone = phones.format_for_display(entry.public_phone, country)
 
 
@@ -231,4 +231,4 @@ def _strip_section_contacts(numbered: NumberedSection) -> NumberedSection:
 
 
 def _is_about_vulnerable_people(entry: Entry) -> bool:
-    return isinstance(entry, Stake) and entry.variety == StakeType.VULNERABLE
+    return isinstance(entry, Site) and entry.variety == StakeType.VULNERABLE

@@ -9,7 +9,8 @@ from boucle.before.plans.models import Card, Measure
 from boucle.before.plans.printing import calls
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.town.enums import Content, Discipline
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
+from boucle.foundation.core import stored_labels
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
 
@@ -115,7 +116,7 @@ def _list_people_to_call(
     members of the role's `disciplines`. Leave out the command discipline, whose members are already in the call chain.
     """
     rows = [(row, row.entry) for row in _list_rows(whole_plan.sections, "person")]
-    people = [(row, entry) for row, entry in rows if isinstance(entry, Person)]
+    people = [(row, entry) for row, entry in rows if isinstance(entry, Role)]
     holder_ids = {entry.pk for _row, entry in people if wanted in (fold(entry.function), fold(entry.organisation))}
     own = disciplines - {Discipline.COMMAND.value}
     named = [row for row, entry in people if entry.pk not in holder_ids and _is_person_named(entry, text)]
@@ -127,7 +128,7 @@ def _list_people_to_call(
     return list({row.entry.pk: row for row in (*named, *others)}.values())
 
 
-def _is_person_named(entry: Person, text: str) -> bool:
+def _is_person_named(entry: Role, text: str) -> bool:
     """Return whether the text mentions the person's organisation or job title in full."""
     names = filter(None, (fold(entry.organisation), fold(entry.function)))
     return any(re.search(rf"(?<!\w){re.escape(name)}(?!\w)", text) for name in names)
@@ -144,4 +145,4 @@ def _list_resource_sections(
 
 def _list_rows(sections: Sequence[NumberedSection], model: str) -> list[entries_queries.EntryRow]:
     rows = (row for numbered in sections if numbered.entry_list for row in numbered.entry_list.rows)
-    return [row for row in rows if row.entry._meta.model_name == model]
+    return [row for row in rows if stored_labels.get_name(row.entry) == model]

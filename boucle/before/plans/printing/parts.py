@@ -17,8 +17,7 @@ from boucle.before.plans.law.coverage import ChecklistCoverage
 from boucle.before.plans.models import Card, Measure, Message
 from boucle.before.plans.printing.content import NumberedSection
 from boucle.before.plans.templatetags.plans_active import after_start
-from boucle.before.town.models import Entry, Risk
-from boucle.before.town.models import Person as DirectoryEntry
+from boucle.before.town.models import Entry, Risk, Role
 from boucle.before.town.records.queries import format_value
 from boucle.foundation.core.text import fold
 from boucle.foundation.documents import blocks
@@ -95,7 +94,7 @@ def list_entry_blocks(entry_list: EntryList) -> Iterator[Block]:
         yield from (build_card_block(row.entry) for row in entry_list.rows if isinstance(row.entry, Card))
     elif entry_list.type.model is Message:
         yield from list_message_blocks(entry_list.rows)
-    elif entry_list.type.model is DirectoryEntry:
+    elif entry_list.type.model is Role:
         yield _build_directory_block(entry_list)
     elif entry_list.groups:
         yield from (_build_entries_table(entry_list, group.rows, str(group.label)) for group in entry_list.groups)
@@ -201,7 +200,7 @@ def _build_link(link: CallChainLink) -> blocks.Person:
 
 def build_person(row: EntryRow) -> blocks.Person:
     entry: Entry = row.entry
-    assert isinstance(entry, DirectoryEntry)
+    assert isinstance(entry, Role)
     contact = row.contact
     phones = filter(None, (entry.public_phone, contact.phone if contact else ""))
     return blocks.Person(

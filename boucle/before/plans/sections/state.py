@@ -16,7 +16,7 @@ from boucle.before.plans.models import Measure, Plan, Scenario, StaffText
 from boucle.before.plans.sections.tree import PlanTree, SectionNode
 from boucle.before.town.checks import queries as checks_queries
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 
 Tallies = defaultdict[int, Counter[str]]  # by section, then by key of `HOLDINGS` or `GAPS`
 
@@ -119,8 +119,8 @@ def _count_directory_gaps(plan: Plan, tallies: Tallies) -> None:
     pending_services = checks_queries.select_pending_records(plan.territory, Content.DIRECTORY)
     pending_holders = checks_queries.select_pending_holders(plan.territory)
     is_stale = Q(pk__in=pending_services.values("pk")) | Q(contact__in=pending_holders.values("contact"))
-    has_deputy = Exists(Person.objects.filter(stands_in_for=OuterRef("pk")))
-    people = Person.objects.filter(section__plan=plan).order_by()
+    has_deputy = Exists(Role.objects.filter(stands_in_for=OuterRef("pk")))
+    people = Role.objects.filter(section__plan=plan).order_by()
     rows = people.values("section").annotate(
         total=Count("pk"),
         reachable=Count("pk", filter=has_number),

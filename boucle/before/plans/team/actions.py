@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from boucle.before.plans.activation import recipients
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.before.town.records import queries as records_queries
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.accounts.registry import Candidate
@@ -38,7 +38,7 @@ def copy_invited_email(*, invitation: Invitation, **kwargs: Any) -> None:
     invitee = Identity(invitation.name, invitation.phone, invitation.email, invitation.territory.country)
     people = _list_named_people(invitation.territory)
     for index in identity.pair([invitee], [each.identify(invitee.country) for each in people]).values():
-        entries = Person.objects.filter(pk__in=people[index].entry_ids)
+        entries = Role.objects.filter(pk__in=people[index].entry_ids)
         Contact.objects.filter(pk__in=entries.values("contact"), email="").update(email=invitation.email)
 
 

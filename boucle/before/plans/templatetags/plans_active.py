@@ -9,7 +9,7 @@ from django.utils.translation import ngettext
 from boucle.before.plans.activation import board, rules
 from boucle.before.plans.hazards import ADVICE
 from boucle.before.plans.models import Activation
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
@@ -44,7 +44,7 @@ def _format_duration(minutes: int) -> str:
 
 @register.simple_tag
 def find_service_phone(contact: Contact | None) -> str:
-    person = contact and Person.objects.filter(contact=contact).first()
+    person = contact and Role.objects.filter(contact=contact).first()
     return person.public_phone if person else ""
 
 

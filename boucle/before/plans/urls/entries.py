@@ -3,13 +3,13 @@
 from django.urls import path
 
 from boucle.before.plans.entries.views import detail, downloads, edit
-from boucle.before.town.models import Means, Stake
+from boucle.before.town.models import Equipment, Site
 
 ENTRIES = "s/<str:reference>/entries/"
 ENTRY = f"{ENTRIES}<int:number>/"
 PLAN = "plans/<slug:slug>/"
-STAKES = {"model": Stake}
-MEANS = {"model": Means}
+STAKES = {"model": Site}
+MEANS = {"model": Equipment}
 
 patterns = [
     path(ENTRIES, detail.entry_list, name="entries"),

@@ -9,7 +9,7 @@ from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Plan
 from boucle.before.town.enums import StakeType
 from boucle.before.town.exposure import queries as exposure_queries
-from boucle.before.town.models import Entry, HazardZone, Means, Refuge, Stake
+from boucle.before.town.models import Entry, Equipment, HazardZone, Refuge, Site
 from boucle.commons.maps.queries.drawing import PlanMap, draw_map
 from boucle.commons.maps.registry import Area, Place
 from boucle.foundation.territories.enums import GroupAccess
@@ -26,12 +26,12 @@ def build_map(town: Territory, zones: Sequence[HazardZone], entries: Iterable[En
     places = [
         (str(entry), _describe_kind(entry), (entry.lat, entry.lon))
         for entry in entries
-        if isinstance(entry, Refuge | Stake | Means) and entry.lat is not None and entry.lon is not None
+        if isinstance(entry, Refuge | Site | Equipment) and entry.lat is not None and entry.lon is not None
     ]
     return draw_map(town, [_to_area(zone) for zone in zones], places)
 
 
-def _describe_kind(entry: Refuge | Stake | Means) -> str:
+def _describe_kind(entry: Refuge | Site | Equipment) -> str:
     return _("Planned shelter") if isinstance(entry, Refuge) else entry.get_variety_display()
 
 
@@ -48,12 +48,12 @@ def list_layer_places(territory: Territory, is_staff: bool) -> Iterator[Place]:
     for refuge in Refuge.objects.filter(_match_shown(Refuge, territory, is_staff)):
         if refuge.lat is not None and refuge.lon is not None:
             yield refuge.name, _("Planned shelter"), (refuge.lat, refuge.lon)
-    for stake in Stake.objects.filter(_match_shown(Stake, territory, is_staff)).exclude(variety=StakeType.VULNERABLE):
+    for stake in Site.objects.filter(_match_shown(Site, territory, is_staff)).exclude(variety=StakeType.VULNERABLE):
         if stake.lat is not None and stake.lon is not None:
             yield stake.name, stake.get_variety_display(), (stake.lat, stake.lon)
 
 
-def _match_shown(model: type[Refuge | Stake], territory: Territory, is_staff: bool) -> Q:
+def _match_shown(model: type[Refuge | Site], territory: Territory, is_staff: bool) -> Q:
     is_public = match_granting([territory.pk], GroupAccess.FIGURES, "town") & presets.match_public(model)
     is_granted = match_granting([territory.pk], GroupAccess.NAMES, "town")
     return Q(is_public | is_granted if is_staff else is_public, is_retired=False)

@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from boucle.before.town import events
 from boucle.before.town.checks import queries
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Holder, Person, Register, Reserve
+from boucle.before.town.models import Holder, Register, Reserve, Role
 from boucle.before.town.records import types
 from boucle.before.town.records.actions import contacts, locking, successors, verification
 from boucle.foundation.accounts import rules as accounts_rules
@@ -86,7 +86,7 @@ def confirm_holder(
     if is_corrected and user is None:
         Holder.objects.filter(pk=holder.pk).update(is_self_corrected=True)
     Holder.objects.filter(pk=holder.pk).update(checked_on=clock.today(), asked_on=None, has_left=False)
-    for model in (Person, Reserve):
+    for model in (Role, Reserve):
         verification.mark_verified(list(model.objects.filter(contact=holder.contact)), user)
     _report_completion(holder.town)
 
@@ -108,7 +108,7 @@ def replace_holder(
 def report_departure(*, holder: Holder) -> None:
     """A holder says that they have left. They are still called until staff name a successor."""
     Holder.objects.filter(pk=holder.pk).update(has_left=True)
-    for model in (Person, Reserve):
+    for model in (Role, Reserve):
         model.objects.filter(contact=holder.contact_id).update(checked_on=None)
 
 

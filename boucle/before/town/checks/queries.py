@@ -7,7 +7,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from boucle.before.town.checks import engine
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Holder, Person, Register, Reserve
+from boucle.before.town.models import Holder, Register, Reserve, Role
 from boucle.before.town.records import numbers, queries, types
 from boucle.foundation.core import clock
 from boucle.foundation.core.counts import count_together
@@ -34,7 +34,7 @@ def _match_pending(town: Territory) -> Q:
 
 def select_pending_holders(town: Territory) -> QuerySet[Holder]:
     """A number without a name or a role, such as a tractor's, is confirmed with its place or its equipment."""
-    has_role = [Exists(model.objects.filter(contact=OuterRef("contact"))) for model in (Person, Reserve)]
+    has_role = [Exists(model.objects.filter(contact=OuterRef("contact"))) for model in (Role, Reserve)]
     is_somebody = ~Q(contact__name="") | has_role[0] | has_role[1]
     return queries.select_current_holders(town).filter(is_somebody, _match_pending(town) | Q(has_left=True))
 

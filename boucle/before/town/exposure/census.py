@@ -10,7 +10,7 @@ from django.utils.translation import ngettext
 
 from boucle.before.town import registry
 from boucle.before.town.enums import StakeType
-from boucle.before.town.models import HazardZone, Refuge, Stake
+from boucle.before.town.models import HazardZone, Refuge, Site
 from boucle.foundation.core import formatting
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.addresses.areas import Area
@@ -27,9 +27,9 @@ class Census:
         self.territory = territory
 
     @cached_property
-    def places(self) -> list[Stake | Refuge]:
+    def places(self) -> list[Site | Refuge]:
         inside = {"town__in": select_granting_ids([self.territory.pk], GroupAccess.NAMES), "is_retired": False}
-        return [*Stake.objects.filter(**inside).exclude(variety=StakeType.VULNERABLE), *Refuge.objects.filter(**inside)]
+        return [*Site.objects.filter(**inside).exclude(variety=StakeType.VULNERABLE), *Refuge.objects.filter(**inside)]
 
     @cached_property
     def residents(self) -> dict[int, Address]:
@@ -52,11 +52,11 @@ class Exposure:
         return self.area.street_counts
 
     @cached_property
-    def _place_verdicts(self) -> list[tuple[Stake | Refuge, bool | None]]:
+    def _place_verdicts(self) -> list[tuple[Site | Refuge, bool | None]]:
         return [(each, self.area.contains(each.location)) for each in self.census.places]
 
     @property
-    def places(self) -> list[Stake | Refuge]:
+    def places(self) -> list[Site | Refuge]:
         return [place for place, verdict in self._place_verdicts if verdict]
 
     @cached_property

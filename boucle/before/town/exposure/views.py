@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from boucle.before.town import views
 from boucle.before.town.exposure import actions, census, queries
 from boucle.before.town.exposure.forms import LayerForm, ZoneForm
-from boucle.before.town.models import HazardZone, Stake
+from boucle.before.town.models import HazardZone, Site
 from boucle.commons.maps import views as maps_views
 from boucle.commons.maps.queries import drawing
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -101,7 +101,7 @@ def send_map(drawn: drawing.PlanMap | None) -> HttpResponseBase:
 
 def _draw_town(town: Territory, zones: Sequence[HazardZone]) -> drawing.PlanMap | None:
     places = [
-        (each.name, each.get_variety_display() if isinstance(each, Stake) else _("Shelter"), (each.lat, each.lon))
+        (each.name, each.get_variety_display() if isinstance(each, Site) else _("Shelter"), (each.lat, each.lon))
         for each in census.Census(town).places
         if each.lat is not None and each.lon is not None
     ]

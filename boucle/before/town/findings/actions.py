@@ -11,7 +11,7 @@ from boucle.before.town.exposure import actions as exposure_actions
 from boucle.before.town.findings import display, engine, queries
 from boucle.before.town.findings.engine import Facts, Found
 from boucle.before.town.findings.queries import State, Suggestion, Target
-from boucle.before.town.models import Finding, HazardZone, Person, Refuge, Stake
+from boucle.before.town.models import Finding, HazardZone, Refuge, Role, Site
 from boucle.before.town.records import types
 from boucle.before.town.records.actions import editing, locking
 from boucle.before.town.records.sets import TownEntries
@@ -105,33 +105,33 @@ def _add_records(town: Territory, user: User, lines: Sequence[Suggestion], choic
 
 def _choose_model(kind: FindingKind) -> type[Target]:
     if kind in engine.SERVICES:
-        return Person
+        return Role
     if kind in engine.ZONES:
         return HazardZone
-    return Refuge if kind == FindingKind.HALL else Stake
+    return Refuge if kind == FindingKind.HALL else Site
 
 
 def _build_draft(model: type[Target], line: Suggestion, facts: Facts) -> editing.EntryDraft:
     """Sensitive sites are private, as in the questionnaire. Residents need to know the shelters."""
-    fields = _build_fields(model, facts) | {"source": fit(Stake, "source", line.source), "is_open": model is Refuge}
+    fields = _build_fields(model, facts) | {"source": fit(Site, "source", line.source), "is_open": model is Refuge}
     fields["is_distinct"] = any(each.reference for each in line.findings)  # a school's sites share its name
-    if model is Stake:
+    if model is Site:
         fields["variety"] = queries.STAKE_TYPES[line.kind]
     return editing.EntryDraft(fields, _build_contact(model, facts))
 
 
 def _build_fields(model: type[Target], facts: Facts) -> dict[str, Any]:
-    if model is Person:
-        service = {"function": fit(Person, "function", facts.get("name", "")), "public_phone": facts.get("phone")}
+    if model is Role:
+        service = {"function": fit(Role, "function", facts.get("name", "")), "public_phone": facts.get("phone")}
         return {name: value for name, value in service.items() if value}
     lat, lon = facts.get("point", (None, None))
-    people = facts.get("people") if model is Stake else None
+    people = facts.get("people") if model is Site else None
     fields = {"name": facts.get("name"), "address": facts.get("address"), "lat": lat, "lon": lon, "people": people}
     return {name: value for name, value in fields.items() if value is not None}
 
 
 def _build_contact(model: type[Target], facts: Facts) -> ContactDetails | None:
-    return ContactDetails(phone=facts["phone"]) if "phone" in facts and model is not Person else None
+    return ContactDetails(phone=facts["phone"]) if "phone" in facts and model is not Role else None
 
 
 def _update_record(line: Suggestion, user: User) -> None:

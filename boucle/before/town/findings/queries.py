@@ -8,14 +8,14 @@ from enum import StrEnum
 from boucle.before.town.enums import FindingKind, StakeType
 from boucle.before.town.findings import engine
 from boucle.before.town.findings.engine import Facts, Thing
-from boucle.before.town.models import Finding, HazardZone, Person, Refuge, Stake
+from boucle.before.town.models import Finding, HazardZone, Refuge, Role, Site
 from boucle.before.town.records.queries import select_records
 from boucle.foundation.core import text
 from boucle.foundation.territories.enums import Dataset
 from boucle.foundation.territories.models import Territory
 
-Target = Stake | Refuge | Person | HazardZone
-LINKS = {Stake: "stake", Refuge: "refuge", Person: "person", HazardZone: "zone"}
+Target = Site | Refuge | Role | HazardZone
+LINKS = {Site: "stake", Refuge: "refuge", Role: "person", HazardZone: "zone"}
 STAKE_TYPES: dict[str, str] = {
     FindingKind.SCHOOL: StakeType.SCHOOL,
     FindingKind.NURSERY: StakeType.SCHOOL,
@@ -80,19 +80,19 @@ def read_facts(record: Target, answered: Facts) -> Facts:
     """Describe a record in a source's terms."""
     if isinstance(record, HazardZone):
         return {"name": record.name}
-    if isinstance(record, Person):
+    if isinstance(record, Role):
         return {"name": record.function} | ({"phone": record.public_phone} if record.public_phone else {})
     facts = {
         "name": record.name,
         "address": record.address,
         "point": [record.lat, record.lon] if record.lat is not None else None,
-        "people": record.people if isinstance(record, Stake) else None,
+        "people": record.people if isinstance(record, Site) else None,
         "phone": record.contact.phone if record.contact and not _has_personal_phone(record, answered) else "",
     }
     return {name: value for name, value in facts.items() if value}
 
 
-def _has_personal_phone(record: Stake | Refuge, answered: Facts) -> bool:
+def _has_personal_phone(record: Site | Refuge, answered: Facts) -> bool:
     """A named contact's number is theirs, and no source may replace it, unless that source gave it."""
     if record.contact is None or not record.contact.name:
         return False
@@ -102,9 +102,9 @@ def _has_personal_phone(record: Stake | Refuge, answered: Facts) -> bool:
 def _list_writable(record: Target, answered: Facts) -> set[str]:
     if isinstance(record, HazardZone):
         return {"hectares", "outline"}
-    if isinstance(record, Person):
+    if isinstance(record, Role):
         return {"phone"}
-    optional = {"people": isinstance(record, Stake), "phone": not _has_personal_phone(record, answered)}
+    optional = {"people": isinstance(record, Site), "phone": not _has_personal_phone(record, answered)}
     return {"name", "address", "point"} | {name for name, is_writable in optional.items() if is_writable}
 
 
@@ -178,11 +178,11 @@ def _find_twins(town: Territory, lines: Sequence[Suggestion], linked: set[Target
 
 
 def _iter_records(town: Territory) -> Iterator[tuple[Target, str]]:
-    for stake in select_records(Stake, town).select_related("contact"):
+    for stake in select_records(Site, town).select_related("contact"):
         yield stake, stake.variety
     for refuge in select_records(Refuge, town).select_related("contact"):
         yield refuge, FindingKind.HALL
-    for person in select_records(Person, town).filter(stands_in_for=None):
+    for person in select_records(Role, town).filter(stands_in_for=None):
         if service := engine.find_service(person.function):
             yield person, service
 

@@ -7,7 +7,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from boucle.before.town.importing.row_parser import PHONE_FIELDS, ParsedRow
-from boucle.before.town.models import Entry, Means
+from boucle.before.town.models import Entry, Equipment
 from boucle.before.town.records.queries import identify
 from boucle.foundation.core import phones, text
 from boucle.foundation.core.person_names import Likeness
@@ -92,7 +92,7 @@ def list_kept_notes(
         given[f"contact_{part}"] = getattr(form.get_contact_details(), part, "")
         stored[f"contact_{part}"] = getattr(contact, part, "")
     compared = set(mapped) - KEPT_FIELDS - ({"stands_in_for"} if parsed.deputy_of else set())
-    if isinstance(entry, Means):  # its name may end with an amount or a condition
+    if isinstance(entry, Equipment):  # its name may end with an amount or a condition
         given["name"] = parsed.data["name"]
     kept = [
         str(form.fields[_get_form_name(name)].label)

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.town.importing.corrections import CONTACT_PARTS, Correction
 from boucle.before.town.importing.row_parser import SEVERAL_NAMES, ParsedRow
-from boucle.before.town.models import Entry, Person
+from boucle.before.town.models import Entry, Role
 from boucle.before.town.records.actions.editing import EntryDraft
 from boucle.foundation.core import phones
 from boucle.foundation.core.columns import fit
@@ -54,7 +54,7 @@ def build_deputy(principal: Entry, cell: str, contacts: Contacts) -> EntryDraft:
 
 @site_language()
 def _format_deputy_function(principal: Entry) -> str:
-    return fit(Person, "function", _("Deputy: %(function)s") % {"function": principal})
+    return fit(Role, "function", _("Deputy: %(function)s") % {"function": principal})
 
 
 def describe_deputy(cell: str) -> str:
@@ -83,8 +83,8 @@ def _parse_deputy_name(cell: str) -> str:
 
 
 def list_deputy_changes(
-    person: Person, parsed: ParsedRow, people: Sequence[Person], holders: Holders
-) -> Iterator[tuple[str, Person | None]]:
+    person: Role, parsed: ParsedRow, people: Sequence[Role], holders: Holders
+) -> Iterator[tuple[str, Role | None]]:
     """Yield (cell, stored deputy to replace or None) for each deputy cell that differs from the plan.
 
     `people` is the stored directory. A stored deputy who has a job title of their own is never overwritten: a note is
@@ -106,7 +106,7 @@ def list_deputy_changes(
             parsed.notes.append(_("The deputy differs from the plan’s, and is not updated: change it by hand."))
 
 
-def correct_deputy(former: Person, new: ContactDetails, *, is_staff: bool) -> Correction:
+def correct_deputy(former: Role, new: ContactDetails, *, is_staff: bool) -> Correction:
     """Return the correction that gives new contact details to a deputy's entry.
 
     If the name is the same, the old phone number and email address fill any blanks.
@@ -119,7 +119,7 @@ def correct_deputy(former: Person, new: ContactDetails, *, is_staff: bool) -> Co
     return Correction(former, {}, new, note, quotes_contact=is_staff)
 
 
-def list_principal_notes(person: Person, parsed: ParsedRow, people: Sequence[Person]) -> list[str]:
+def list_principal_notes(person: Role, parsed: ParsedRow, people: Sequence[Role]) -> list[str]:
     """Return a note if the imported row makes `person` the deputy of somebody other than in the plan."""
     principal = next((each for each in people if each.pk == person.stands_in_for_id), None)
     labels = (principal.function, getattr(principal.contact, "name", "")) if principal else ()
@@ -132,7 +132,7 @@ def get_details(entry: Entry) -> ContactDetails:
     return ContactDetails(**{part: getattr(getattr(entry, "contact", None), part, "") for part in CONTACT_PARTS})
 
 
-def _is_same_deputy(deputy: Person, cell: str, holders: Holders) -> bool:
+def _is_same_deputy(deputy: Role, cell: str, holders: Holders) -> bool:
     name, phone = (getattr(deputy.contact, part, "") for part in ("name", "phone"))
     digits = re.sub(r"\D", "", phone)
     has_numbers = all(re.sub(r"\D", "", each)[-8:] in digits for each in PHONE.findall(cell))
@@ -159,7 +159,7 @@ def rank_in_file_order(drafts: list[EntryDraft], principals: Sequence[str]) -> b
     return bool(ranked)
 
 
-def rank_unlisted(people: Iterable[Person], taken: Collection[int]) -> dict[Person, int]:
+def rank_unlisted(people: Iterable[Role], taken: Collection[int]) -> dict[Role, int]:
     """Return new call-order ranks for the stored people who have no rank in the imported file.
 
     `taken` holds the ranks used in the file. If rank 1 is taken, put these people after everybody in the file.

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.town.importing import corrections, directory_import, engine
 from boucle.before.town.importing.row_importer import EntryReport, RowImporter
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.before.town.records.actions import contacts, editing, locking, ordering
 from boucle.before.town.records.sets import EntrySet
 from boucle.before.town.records.types import EntryType
@@ -59,9 +59,9 @@ def import_sheet(
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
     report.notes += row_importer.move_unlisted(drafts)
     report.notes += row_importer.list_successor_notes(drafts) + row_importer.list_missing_entry_notes()
-    if type_.model is Person and "rank" not in mapping.values() and not entry_set.select().exclude(rank=None).exists():
+    if type_.model is Role and "rank" not in mapping.values() and not entry_set.select().exclude(rank=None).exists():
         report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.principals)
-    elif type_.model is Person and "rank" not in mapping.values() and any(each.contact for each in drafts):
+    elif type_.model is Role and "rank" not in mapping.values() and any(each.contact for each in drafts):
         report.notes.append(_("These people are not added to the call order. Give a rank to those who must be called."))
     report.changes_others = bool(row_importer.moved)
     _save_rows(row_importer, drafts, user, report, is_dry_run=is_dry_run)
@@ -128,7 +128,7 @@ def guess_mapping(sheet: sheets.Sheet, content: str) -> dict[str, str]:
 
 
 def _format_missing_column(type_: EntryType, mapping: Mapping[str, str]) -> str:
-    if type_.model is Person and engine.is_list_of_mayors(mapping):
+    if type_.model is Role and engine.is_list_of_mayors(mapping):
         return ""
     message = _("Specify the column containing “%(field)s”: give it that name in the first row, or select it.")
     return "" if type_.key[0] in mapping.values() else message % {"field": type_.labels[type_.key[0]]}

@@ -22,7 +22,7 @@ from boucle.before.town.importing.row_parser import (
     RowParser,
     revise_name,
 )
-from boucle.before.town.models import Entry, Means, Person, Refuge, Stake
+from boucle.before.town.models import Entry, Equipment, Refuge, Role, Site
 from boucle.before.town.records import queries
 from boucle.before.town.records.actions import editing
 from boucle.before.town.records.sets import EntrySet
@@ -38,7 +38,7 @@ from boucle.foundation.territories.engine import points
 
 IDENTIFIER = re.compile(r"(?=.*\d)(?=.*[A-Z])[A-Z\d][A-Z\d ./-]{1,19}")  # a plate or a serial number
 
-PLACE_MODELS = (Stake, Refuge)
+PLACE_MODELS = (Site, Refuge)
 MAX_MISSING = 20
 CHOICE_LANGUAGES = ("fr", "en")  # files may label choices in either language
 
@@ -83,11 +83,11 @@ class RowImporter:
         self.first_lines: dict[tuple[str, ...], int] = {}  # duplicate key → first line of the file that has it
         self.with_deputy: set[int] = set()  # ids of the existing entries whose row names a deputy
         self.ranks: dict[int, int] = {}  # the call order of the existing people after the import, by id
-        self.moved: list[Person] = []  # people whose rank changes though the file gives them none
+        self.moved: list[Role] = []  # people whose rank changes though the file gives them none
         self.corrections: list[corrections.Correction] = []
         self.is_staff = False  # whether the report may quote stored values
         self.suppressed = SuppressionList(ImportedList.TOWN)
-        self.suffixes = self.find_suffixes(rows) if type_.model is Means else {}
+        self.suffixes = self.find_suffixes(rows) if type_.model is Equipment else {}
         self.communes = places.CommuneCheck(entry_set.town, columns)
         self.warnings: dict[int, str] = {}  # by line, for the rows of another commune
         self.place_ids: dict[int, str] = {}  # by line; it ends the key of a place, to tell namesakes apart
@@ -143,7 +143,7 @@ class RowImporter:
     def build_key(self, values: Iterable[Any]) -> tuple[str, ...]:
         """Return the key used to detect duplicates. A remark appended to a resource's name is ignored."""
         first, *others = values
-        return _fold_values([first.partition(REMARK_SEPARATOR)[0] if self.type.model is Means else first, *others])
+        return _fold_values([first.partition(REMARK_SEPARATOR)[0] if self.type.model is Equipment else first, *others])
 
     def parse(self, row: files.Row) -> ParsedRow:
         """Parse a row without the people who were erased. Their role or their place is still imported."""
@@ -243,13 +243,13 @@ class RowImporter:
         """
         mapped = set(self.parser.columns.values()) - set(self.type.key) - ({"variety"} if parsed.is_guess else set())
         given = {name: parsed.data.get(name, "") for name in mapped}
-        if isinstance(entry, Means) and (revised := revise_name(entry.name, parsed)) != entry.name:
+        if isinstance(entry, Equipment) and (revised := revise_name(entry.name, parsed)) != entry.name:
             form = self.build_form({**parsed.data, "name": revised}, [])
             given |= {"name": revised, "quantity": parsed.amount or given.get("quantity", "")}
-        if isinstance(entry, Person):
+        if isinstance(entry, Role):
             self.ranks |= {entry.pk: form.cleaned_data["rank"]} if given.get("rank") else {}
         correction = corrections.find_correction(entry, form, given, is_staff=self.is_staff)
-        if isinstance(entry, Person) and self.queue_deputies(entry, parsed):
+        if isinstance(entry, Role) and self.queue_deputies(entry, parsed):
             correction = correction or corrections.Correction(entry, {}, None, "")
         kept = corrections.list_kept_notes(entry, form, correction, self.parser.columns.values(), parsed)
         parsed.notes += kept
@@ -268,9 +268,9 @@ class RowImporter:
         self.corrections.append(correction)
         return Outcome.UPDATED, " ".join([correction.note, *parsed.notes]).strip()
 
-    def queue_deputies(self, person: Person, parsed: ParsedRow) -> bool:
+    def queue_deputies(self, person: Role, parsed: ParsedRow) -> bool:
         """Queue the new or changed deputies that a row gives for an existing person. Return whether there are any."""
-        people = [each for each in self.existing.values() if isinstance(each, Person)]
+        people = [each for each in self.existing.values() if isinstance(each, Role)]
         parsed.notes += directory_import.list_principal_notes(person, parsed, people)
         if not any(parsed.deputies):
             return False
@@ -315,7 +315,7 @@ class RowImporter:
         An invalid phone number is kept, and a place's invalid point or email is dropped. Each adds to `notes`.
         """
         form = self.form_class(data, entry_set=self.entry_set)
-        optional = ("point",) if self.type.model is Person else ("point", "contact_email")
+        optional = ("point",) if self.type.model is Role else ("point", "contact_email")
         if invalid := [name for name in optional if name in form.errors]:
             notes += [f"{form.fields[name].label} : {form.errors[name][0]}" for name in invalid]
             data = data | dict.fromkeys(invalid, "")
@@ -345,7 +345,7 @@ class RowImporter:
     def move_unlisted(self, drafts: Sequence[editing.EntryDraft]) -> list[str]:
         """Make room in the call order for the file's ranks, and return a note naming the people who move down."""
         taken = {*self.ranks.values(), *filter(None, (each.fields.get("rank") for each in drafts))}
-        if self.type.model is not Person or not (drafts or self.corrections):
+        if self.type.model is not Role or not (drafts or self.corrections):
             return []
         others = self.entry_set.select().exclude(pk__in=self.ranks).select_related("contact")
         ranks = directory_import.rank_unlisted(others, taken)
@@ -398,7 +398,7 @@ def _fit_phones(cell: str, limit: int) -> str:
 
 
 def _format_entry(entry: Entry) -> str:
-    return f"{entry} ({entry.contact.name})" if isinstance(entry, Person) and entry.contact else str(entry)
+    return f"{entry} ({entry.contact.name})" if isinstance(entry, Role) and entry.contact else str(entry)
 
 
 def _format_ignored_remark(remark: str) -> str:

@@ -4,7 +4,7 @@ from django.db import models
 
 from boucle.before.town.enums import FindingKind
 from boucle.before.town.models.exposure import HazardZone
-from boucle.before.town.models.records import Person, Refuge, Stake
+from boucle.before.town.models.records import Refuge, Role, Site
 from boucle.foundation.territories.models import Territory
 
 
@@ -22,9 +22,9 @@ class Finding(models.Model):
     is_gone = models.BooleanField(default=False)  # the source no longer lists it
     answered = models.JSONField(null=True, blank=True)  # the facts that the town accepted or set aside
     # What it became. An answered finding with none of these was set aside, or its record was deleted since.
-    stake = models.ForeignKey(Stake, models.SET_NULL, null=True, blank=True, related_name="+")
+    stake = models.ForeignKey(Site, models.SET_NULL, null=True, blank=True, related_name="+")
     refuge = models.ForeignKey(Refuge, models.SET_NULL, null=True, blank=True, related_name="+")
-    person = models.ForeignKey(Person, models.SET_NULL, null=True, blank=True, related_name="+")
+    person = models.ForeignKey(Role, models.SET_NULL, null=True, blank=True, related_name="+")
     zone = models.ForeignKey(HazardZone, models.SET_NULL, null=True, blank=True, related_name="+")
 
     class Meta:

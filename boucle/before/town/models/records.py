@@ -81,7 +81,7 @@ class Risk(Record):
         return self.label
 
 
-class Stake(Record, Addressed):
+class Site(Record, Addressed):
     """A site or population at risk, such as a school, a care home or the crisis team's meeting place."""
 
     TERRITORY_PATHS = ("town",)
@@ -117,7 +117,7 @@ class Stake(Record, Addressed):
         return self.name if self.address in self.name else f"{self.name}, {self.address}"
 
 
-class Person(Record):
+class Role(Record):
     """A role or a service, and who holds it. Never public."""
 
     is_open = models.BooleanField(default=False)
@@ -155,7 +155,7 @@ class Person(Record):
 class PersonPhoneKey(models.Model):
     """A search key for finding a directory entry by phone number. See `phones.list_index_keys`."""
 
-    person = models.ForeignKey(Person, models.CASCADE, related_name="phone_keys")
+    person = models.ForeignKey(Role, models.CASCADE, related_name="phone_keys")
     key = models.CharField(max_length=6, db_index=True)
 
     class Meta:
@@ -163,7 +163,7 @@ class PersonPhoneKey(models.Model):
         ordering = ["pk"]
 
 
-class Means(Record, Addressed):
+class Equipment(Record, Addressed):
     """A resource that the town can use in a crisis, such as a generator or a bus."""
 
     WORDS = "place"

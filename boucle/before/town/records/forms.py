@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.before.town.enums import NEVER_OPEN_STAKES, Content, Ownership, StakeType
-from boucle.before.town.models import Means, Person, Refuge, Reserve, Risk, Stake
+from boucle.before.town.models import Equipment, Refuge, Reserve, Risk, Role, Site
 from boucle.before.town.records import on_call, types
 from boucle.before.town.records.base_form import EntryForm
 from boucle.foundation.core.fields import PhoneField
@@ -37,13 +37,13 @@ class PersonForm(EntryForm):
     public_phone = PhoneField(required=False, allows_short=True)
 
     class Meta:
-        model = Person
+        model = Role
         fields = types.BY_CONTENT[Content.DIRECTORY].form_fields
 
     def customize_fields(self) -> None:
         field = self.fields["stands_in_for"]
         assert isinstance(field, forms.ModelChoiceField)
-        field.queryset = Person.objects.filter(
+        field.queryset = Role.objects.filter(
             Q(pk__in=self.entry_set.select()) | Q(pk=self.instance.stands_in_for_id)
         ).exclude(pk=self.instance.pk)
         field.empty_label = _("Nobody")
@@ -63,8 +63,8 @@ class PersonForm(EntryForm):
             raise forms.ValidationError(message % {"line": truncate(error.args[0])}) from error
         return periods
 
-    def clean_stands_in_for(self) -> Person | None:
-        chosen: Person | None = self.cleaned_data["stands_in_for"]
+    def clean_stands_in_for(self) -> Role | None:
+        chosen: Role | None = self.cleaned_data["stands_in_for"]
         current = chosen
         seen: set[Any] = set()
         while current is not None and current.pk not in seen:
@@ -117,7 +117,7 @@ class StakeForm(EntryForm):
     rows = {"need": 3}
 
     class Meta:
-        model = Stake
+        model = Site
         fields = types.BY_CONTENT[Content.STAKES].form_fields
 
     def clean(self) -> dict[str, Any]:
@@ -140,7 +140,7 @@ class MeansForm(EntryForm):
     }
 
     class Meta:
-        model = Means
+        model = Equipment
         fields = types.BY_CONTENT[Content.MEANS].form_fields
 
     def customize_fields(self) -> None:

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.town.enums import FindingKind
 from boucle.before.town.findings.engine import find_service
-from boucle.before.town.models import Finding, Person
+from boucle.before.town.models import Finding, Role
 from boucle.before.town.records import queries
 from boucle.foundation.core import phones
 from boucle.foundation.core.text import fold
@@ -47,7 +47,7 @@ def find_hall_number(town: Territory) -> Number | None:
     return name, phones.format_for_display(hall.public_phone, town.country)
 
 
-def is_duty_line(row: Person) -> bool:
+def is_duty_line(row: Role) -> bool:
     return bool(DUTY_LINE.fullmatch(fold(row.function)))
 
 
@@ -58,7 +58,7 @@ def map_duty_lines(town_ids: Collection[int]) -> dict[int, str]:
     """
     found = Finding.objects.filter(town__in=town_ids, kind=FindingKind.TOWN_HALL, is_gone=False).order_by("-pk")
     published = {town: facts["phone"] for town, facts in found.values_list("town", "facts") if "phone" in facts}
-    rows = Person.objects.filter(town__in=town_ids, is_retired=False).exclude(public_phone="").order_by("-pk")
+    rows = Role.objects.filter(town__in=town_ids, is_retired=False).exclude(public_phone="").order_by("-pk")
     halls = {row.town_id: row.public_phone for row in rows if find_service(row.function) == FindingKind.TOWN_HALL}
     return published | halls | {row.town_id: row.public_phone for row in rows if is_duty_line(row)}
 

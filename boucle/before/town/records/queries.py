@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.town.enums import FindingKind
 from boucle.before.town.findings.engine import find_service
-from boucle.before.town.models import HELD_MODELS, Entry, Held, Holder, Person
+from boucle.before.town.models import HELD_MODELS, Entry, Held, Holder, Role
 from boucle.before.town.records.types import EntryType
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import Scope, User
@@ -28,9 +28,9 @@ def select_records(model: type[E], town: Territory) -> QuerySet[E]:
     return model._default_manager.filter(town=town, is_retired=False)
 
 
-def find_town_hall(town: Territory) -> Person | None:
+def find_town_hall(town: Territory) -> Role | None:
     """Return the first line of the directory that gives the town hall's own number."""
-    services = select_records(Person, town).exclude(public_phone="").order_by("pk")
+    services = select_records(Role, town).exclude(public_phone="").order_by("pk")
     return next((each for each in services if find_service(each.function) == FindingKind.TOWN_HALL), None)
 
 

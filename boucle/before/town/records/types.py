@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Entry, Means, Person, Refuge, Reserve, Risk, Stake
+from boucle.before.town.models import Entry, Equipment, Refuge, Reserve, Risk, Role, Site
 
 FORMS_MODULE = "boucle.before.town.records.forms"
 POINT_FIELDS = ("lat", "lon")
@@ -71,7 +71,7 @@ TYPES: tuple[EntryType, ...] = (
     ),
     EntryType(
         Content.STAKES,
-        Stake,
+        Site,
         f"{FORMS_MODULE}.StakeForm",
         {
             "variety": pgettext_lazy("entry", "Kind"),
@@ -93,7 +93,7 @@ TYPES: tuple[EntryType, ...] = (
     ),
     EntryType(
         Content.DIRECTORY,
-        Person,
+        Role,
         f"{FORMS_MODULE}.PersonForm",
         {
             "function": _("Function"),
@@ -114,7 +114,7 @@ TYPES: tuple[EntryType, ...] = (
     ),
     EntryType(
         Content.MEANS,
-        Means,
+        Equipment,
         f"{FORMS_MODULE}.MeansForm",
         {
             "name": pgettext_lazy("entry", "Name"),

@@ -8,7 +8,7 @@ from django.db.models import Model
 
 from boucle.before.town import events
 from boucle.before.town.enums import EntryVerb
-from boucle.before.town.models import Held, Holder, Person, PersonPhoneKey, Record
+from boucle.before.town.models import Held, Holder, PersonPhoneKey, Record, Role
 from boucle.before.town.records import queries as records_queries
 from boucle.before.town.records import types
 from boucle.before.town.records.actions import contacts, editing, locking
@@ -55,7 +55,7 @@ def _merge_record(kept: Record, other: Record, user: User) -> None:
     if isinstance(kept, Held) and isinstance(other, Held) and other.contact and not kept.contact:
         details = ContactDetails(other.contact.name, other.contact.email, other.contact.phone)
         editing.update_entry(entry_set=entry_set, entry=kept, user=user, fields={}, contact=details)
-    if isinstance(kept, Person) and isinstance(other, Person) and other.rank and not kept.rank:
+    if isinstance(kept, Role) and isinstance(other, Role) and other.rank and not kept.rank:
         editing.update_entry(entry_set=entry_set, entry=kept, user=user, fields={"rank": other.rank})
     _redirect_references(kept, other)
     editing.remove_entry(entry_set=entry_set, entry=other, user=user, successor=kept)
@@ -64,10 +64,11 @@ def _merge_record(kept: Record, other: Record, user: User) -> None:
 def _redirect_references(kept: Model, other: Model) -> None:
     """Deputies, open shelters and committed equipment follow the kept record."""
     relations: Any = type(kept)._meta.get_fields(include_hidden=True)
+    joins = {each.through for each in relations if each.many_to_many}
     for relation in (each for each in relations if each.one_to_many):
         model = relation.related_model
         name = relation.field.name
-        if not model._meta.auto_created and model is not PersonPhoneKey:
+        if model not in joins and model is not PersonPhoneKey:
             model._base_manager.filter(**{name: other}).update(**{name: kept})
 
 

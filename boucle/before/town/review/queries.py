@@ -8,7 +8,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from boucle.before.town.enums import Content, StakeType
-from boucle.before.town.models import Refuge, Risk, Stake
+from boucle.before.town.models import Refuge, Risk, Site
 from boucle.before.town.records import queries, types
 from boucle.foundation.core import text
 from boucle.foundation.situations.enums import Hazard
@@ -55,10 +55,10 @@ def list_doubts(town: Territory, kinds: Iterable[str] = LIKENESS) -> Iterator[Do
                 yield Doubt(kind, names[0], list(ids))
 
 
-def select_unlocated(model: type[Stake | Refuge]) -> QuerySet[Any]:
+def select_unlocated(model: type[Site | Refuge]) -> QuerySet[Any]:
     """The row that counts vulnerable people at home has no place of its own."""
     places: QuerySet[Any] = model.objects.filter(lat=None, is_retired=False)
-    return places.exclude(variety=StakeType.VULNERABLE) if model is Stake else places
+    return places.exclude(variety=StakeType.VULNERABLE) if model is Site else places
 
 
 def list_new_risks(town: Territory) -> list[KnownRisk]:

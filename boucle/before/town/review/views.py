@@ -13,7 +13,7 @@ from boucle.before.town.checks import queries as checks_queries
 from boucle.before.town.exposure import census
 from boucle.before.town.exposure import queries as exposure_queries
 from boucle.before.town.findings import queries as findings_queries
-from boucle.before.town.models import Finding, Holder, Person, Refuge, Stake
+from boucle.before.town.models import Finding, Holder, Refuge, Role, Site
 from boucle.before.town.records import queries as records_queries
 from boucle.before.town.records import types
 from boucle.before.town.review import actions, queries
@@ -46,7 +46,7 @@ def overview(request: MemberRequest, slug: str) -> HttpResponseBase:
         "leavers": records_queries.list_roles(leavers.values("contact")),
         "doubts": list(islice(queries.list_doubts(town), MAX_SHOWN)),
         "new_risks": queries.list_new_risks(town),
-        "vacant": records_queries.select_records(Person, town).filter(contact=None, public_phone="", rank__gt=0)[
+        "vacant": records_queries.select_records(Role, town).filter(contact=None, public_phone="", rank__gt=0)[
             :MAX_SHOWN
         ],
         "has_only_private_shelters": set(records_queries.select_records(Refuge, town).values_list("is_open", flat=True))
@@ -64,7 +64,7 @@ def overview(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 def _describe_exposure(town: Territory, *, is_administrator: bool) -> dict[str, Any]:
     zones = exposure_queries.list_zones(town, is_staff=True)
-    located = (model.objects.filter(town=town, is_retired=False, lat__isnull=False) for model in (Stake, Refuge))
+    located = (model.objects.filter(town=town, is_retired=False, lat__isnull=False) for model in (Site, Refuge))
     loads = DatasetLoad.objects.filter(commune=None if is_administrator else town)
     found = Finding.objects.filter(town=town)
     is_asked, is_found, *drawn = exist_together([loads, found, Outline.objects.filter(territory=town), *located])
@@ -79,7 +79,7 @@ def _describe_exposure(town: Territory, *, is_administrator: bool) -> dict[str, 
 
 def _list_unlocated(town: Territory) -> list[views.Row]:
     places = (
-        each for model in (Refuge, Stake) for each in queries.select_unlocated(model).filter(town=town)[:MAX_SHOWN]
+        each for model in (Refuge, Site) for each in queries.select_unlocated(model).filter(town=town)[:MAX_SHOWN]
     )
     return [views.build_row(each, types.BY_MODEL[type(each)]) for each in islice(places, MAX_SHOWN)]
 

@@ -80,11 +80,13 @@ def _refresh_chunk(ids: list[int]) -> list[Case]:
     return [rows[pk] for pk in sorted(root_ids)]
 
 
-def _find_stays(ids: list[int]) -> dict[int, standing.Stay | None]:
+def _find_stays(ids: list[int]) -> dict[int, standing.Lodging | None]:
     return {pk: stay for find in registry.STAY_FINDERS for pk, stay in find(ids).items()} if ids else {}
 
 
-def _gather_facts(root: Case, group: list[Case], hours: int, stays: dict[int, standing.Stay | None]) -> standing.Facts:
+def _gather_facts(
+    root: Case, group: list[Case], hours: int, stays: dict[int, standing.Lodging | None]
+) -> standing.Facts:
     ids = {row.pk for row in group}
     rejoined = [row for row in group if row.split_from_id and row.split_from_id in ids]
     entries = [row for row in group if row.pk not in stays and row not in rejoined]

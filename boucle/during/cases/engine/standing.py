@@ -11,7 +11,7 @@ from boucle.during.cases.engine.statuses import CASUALTIES, GRAVITY, OUT, SAFE, 
 
 
 @dataclass(frozen=True, kw_only=True)
-class Stay:
+class Lodging:
     size: int
     is_present: bool = True
     left_behind: int = 0  # of their household, by their own account
@@ -32,7 +32,7 @@ class Facts:
     registered: int = 0  # individual people
     largest_entry: int = 0  # apart from stays
     is_size_unknown: bool = False
-    stays: Sequence[Stay] = ()  # in the order of arrival
+    stays: Sequence[Lodging] = ()  # in the order of arrival
     evacuated: int = 0  # as last computed
 
     @property
@@ -121,7 +121,7 @@ def count_heads(facts: Facts) -> int:
     return max(facts.registered, count_announced(facts.stays), facts.largest_entry)
 
 
-def count_announced(stays: Sequence[Stay]) -> int:
+def count_announced(stays: Sequence[Lodging]) -> int:
     """Those who arrive later are first taken to be the people whom the others left behind."""
     arrived = accumulate(stay.size for stay in stays)
     return max((total + stay.left_behind for total, stay in zip(arrived, stays, strict=True)), default=0)

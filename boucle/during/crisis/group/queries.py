@@ -13,7 +13,7 @@ from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.enums import UNSETTLED, CaseState
 from boucle.during.cases.tally import Tally
 from boucle.during.crisis.enums import Direction, ZoneKind
-from boucle.during.crisis.models import Household, LogEntry, Room, Shelter, SituationReport, Zone
+from boucle.during.crisis.models import LogEntry, Room, Shelter, SituationReport, Stay, Zone
 from boucle.during.crisis.open_items.queries import count_event_emergencies
 from boucle.during.crisis.people import figures
 from boucle.foundation.core import clock
@@ -186,7 +186,7 @@ def _build_commune_path(path: str) -> Switch:
 
 def _add_head_counts(rows: dict[int, Counts], crisis_ids: list[int]) -> None:
     """Those in a shelter's register have a case, in their own commune. The others count as the shelter's evacuees."""
-    stays = Household.objects.filter(shelter__room__in=crisis_ids, left_at=None, is_superseded=False).order_by()
+    stays = Stay.objects.filter(shelter__room__in=crisis_ids, left_at=None, is_superseded=False).order_by()
     registered = dict(stays.values_list(_build_commune_path("shelter__")).annotate(Sum("size")))
     for pk, row in rows.items():
         row.declared = max(0, (row.sheltered or 0) - registered.get(pk, 0)) or None

@@ -8,7 +8,7 @@ from boucle.during.crisis.models.people import CaseAccess, Declaration
 from boucle.during.crisis.models.publications import PublicAlert, Reader, SituationReport
 from boucle.during.crisis.models.resources import Commitment, Resource
 from boucle.during.crisis.models.room import Room, Seat
-from boucle.during.crisis.models.shelters import Household, RegisterAccess, Shelter
+from boucle.during.crisis.models.shelters import RegisterAccess, Shelter, Stay
 from boucle.during.crisis.models.signals import Check, Message, Notice, Observation, Reply, Signal, SimilarityKey
 from boucle.during.crisis.models.sources import ExternalAlert, GaugeReading, Proposal, ServiceQuota, Source, Worsening
 from boucle.during.crisis.models.subscribers import (
@@ -35,7 +35,6 @@ __all__ = [
     "Escalation",
     "ExternalAlert",
     "GaugeReading",
-    "Household",
     "LogEntry",
     "LogFile",
     "Message",
@@ -59,6 +58,7 @@ __all__ = [
     "SimilarityKey",
     "SituationReport",
     "Source",
+    "Stay",
     "Strike",
     "Team",
     "TeamMember",

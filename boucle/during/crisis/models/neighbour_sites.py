@@ -5,7 +5,7 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from boucle.before.town.enums import MeansType
-from boucle.before.town.models import Means, Refuge
+from boucle.before.town.models import Equipment, Refuge
 from boucle.during.crisis.enums import RequestStepKind
 from boucle.during.crisis.models.room import Room
 from boucle.during.crisis.models.shelters import Shelter
@@ -53,7 +53,7 @@ class ResourceRequest(models.Model):
     partner = models.ForeignKey(Territory, models.PROTECT, null=True, blank=True, related_name="+")
     # What is asked of a partner. A request to the group has only a variety, until the group chooses a record.
     variety = models.CharField(max_length=9, choices=REQUEST_TYPES, blank=True, default="")
-    means = models.ForeignKey(Means, models.SET_NULL, null=True, blank=True, related_name="+")
+    means = models.ForeignKey(Equipment, models.SET_NULL, null=True, blank=True, related_name="+")
     refuge = models.ForeignKey(Refuge, models.SET_NULL, null=True, blank=True, related_name="+")
     shelter = models.ForeignKey(Shelter, models.SET_NULL, null=True, blank=True, related_name="requests")
     # None if its holder has no crisis open.
@@ -88,7 +88,7 @@ class ResourceRequest(models.Model):
         return party
 
     @property
-    def record(self) -> Means | Refuge | None:
+    def record(self) -> Equipment | Refuge | None:
         return self.means or self.refuge
 
     @property

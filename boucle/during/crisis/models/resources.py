@@ -3,7 +3,7 @@
 from django.db import models
 from django.db.models import Q
 
-from boucle.before.town.models import Means, Reserve
+from boucle.before.town.models import Equipment, Reserve
 from boucle.during.crisis.models.room import Room
 from boucle.foundation.tasks.models import Task
 
@@ -17,7 +17,7 @@ class Resource(models.Model):
     """
 
     room = models.ForeignKey(Room, models.CASCADE, null=True, blank=True, related_name="resources")
-    means = models.ForeignKey(Means, models.SET_NULL, null=True, blank=True, related_name="+")
+    means = models.ForeignKey(Equipment, models.SET_NULL, null=True, blank=True, related_name="+")
     reserve = models.ForeignKey(Reserve, models.SET_NULL, null=True, blank=True, related_name="+")
     name = models.CharField(max_length=160)
     quantity = models.PositiveIntegerField(null=True, blank=True)  # None: unknown

@@ -61,7 +61,7 @@ class Shelter(Addressed):
         return self.free_places == 0
 
 
-class Household(Addressed):
+class Stay(Addressed):
     """One stay of a household in a shelter. `erase_households` later erases its personal fields."""
 
     TERRITORY_PATHS = ("shelter__room__situation__territory",)
@@ -85,6 +85,7 @@ class Household(Addressed):
     form_key = models.UUIDField(unique=True)  # idempotency key
 
     class Meta:
+        db_table = "watch_household"
         ordering = ["-id"]
         indexes = [models.Index(fields=["shelter", "left_at"], name="household_present")]
 

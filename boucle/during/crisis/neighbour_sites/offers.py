@@ -8,13 +8,13 @@ from math import inf
 from django.db.models import Q
 
 from boucle.before.plans.entries import presets
-from boucle.before.town.models import Means, Refuge
+from boucle.before.town.models import Equipment, Refuge
 from boucle.before.town.records import offers
 from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.models.neighbour_sites import PLACES
 from boucle.during.crisis.queries import find_lending_group
 from boucle.during.crisis.resources import queries as resources_queries
-from boucle.foundation.core import tiles
+from boucle.foundation.core import stored_labels, tiles
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
@@ -22,17 +22,17 @@ from boucle.foundation.territories.models import Territory
 
 @dataclass(frozen=True)
 class Offer:
-    record: Means | Refuge
+    record: Equipment | Refuge
     free: int | None  # units or places; None: unknown
     metres: float | None = None  # from the centre of the commune that asks
 
     @property
     def key(self) -> str:
-        return f"{self.record._meta.model_name}-{self.record.pk}"
+        return f"{stored_labels.get_name(self.record)}-{self.record.pk}"
 
     @property
     def variety(self) -> str:
-        return self.record.variety if isinstance(self.record, Means) else PLACES
+        return self.record.variety if isinstance(self.record, Equipment) else PLACES
 
 
 def list_offers(territory: Territory, *, is_played: bool, is_for_places: bool) -> list[Offer]:
@@ -62,7 +62,7 @@ def rank(found: Sequence[Offer], territory: Territory) -> list[Offer]:
     return sorted(placed, key=lambda each: (each.free == 0, inf if each.metres is None else each.metres))
 
 
-def _measure(record: Means | Refuge, territory: Territory) -> float | None:
+def _measure(record: Equipment | Refuge, territory: Territory) -> float | None:
     """A commune's record without a point is taken to be at its centre. A group's could be anywhere."""
     place = record.town if record.lat is None and record.town.level == Level.COMMUNE else record
     if place.lat is None or place.lon is None or territory.lat is None or territory.lon is None:
@@ -71,13 +71,13 @@ def _measure(record: Means | Refuge, territory: Territory) -> float | None:
     return metres if territory.level == Level.COMMUNE else None
 
 
-def get_free(record: Means | Refuge, *, is_played: bool) -> int | None:
-    if isinstance(record, Means):
+def get_free(record: Equipment | Refuge, *, is_played: bool) -> int | None:
+    if isinstance(record, Equipment):
         return count_free([record], [], is_played=is_played)[0].free
     return count_free([], [record], is_played=is_played)[0].free
 
 
-def count_free(means: Sequence[Means], refuges: Sequence[Refuge], *, is_played: bool) -> list[Offer]:
+def count_free(means: Sequence[Equipment], refuges: Sequence[Refuge], *, is_played: bool) -> list[Offer]:
     stocks = resources_queries.list_owner_stocks(means, is_played=is_played)
     taken: Counter[int | None] = Counter()
     for shelter in list_open_shelters(refuges, is_played=is_played):

@@ -20,6 +20,7 @@ from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.orders import destinations
 from boucle.during.crisis.shelters import queries as shelters_queries
+from boucle.foundation.core import stored_labels
 from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses.areas import Area
@@ -51,7 +52,7 @@ class OrderForm(AlertForm):
             self.initial["kind"] = zone.kind
             self.fields["kind"].disabled = True
         warnings = destinations.list_destinations(room)
-        self.shelters = {f"{each._meta.model_name}-{each.pk}": each for each in warnings}
+        self.shelters = {f"{stored_labels.get_name(each)}-{each.pk}": each for each in warnings}
         self.set_choices("shelter", self.list_shelter_choices(warnings))
         self.fields["shelter"].is_conditional = True  # type: ignore[attr-defined]  # hides “optional”
 

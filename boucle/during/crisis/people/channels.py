@@ -12,7 +12,7 @@ from boucle.during.cases.queries import match_group, select_history
 from boucle.during.crisis.alerts.display import AlertText, build_alert_texts
 from boucle.during.crisis.alerts.queries import find_order_alert
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.models import Household, PublicAlert, Shelter
+from boucle.during.crisis.models import PublicAlert, Shelter, Stay
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.people.queries import select_alert_calls
 from boucle.during.crisis.shelters.queries import list_available, select_confined_cases
@@ -55,7 +55,7 @@ def _describe_obstacles(case: Case) -> dict[str, Any]:
     confined = select_confined_cases(case.situation.room)
     found = Losses(case.situation, confined).find(case.key, case.phones.splitlines(), case.location)
     roots = [each.root_id for each in found]
-    stays = Household.objects.filter(Q(case__in=roots) | Q(case__merged_into__in=roots), left_at=None)
+    stays = Stay.objects.filter(Q(case__in=roots) | Q(case__merged_into__in=roots), left_at=None)
     return {
         "losses": found,
         "confined": Shelter.objects.filter(households__in=stays).exclude(confinements=None).first(),

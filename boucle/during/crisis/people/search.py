@@ -9,7 +9,7 @@ from django.urls import reverse
 from boucle.during.cases import queries
 from boucle.during.cases.engine.matching import Query
 from boucle.during.cases.models import Case, StatusUpdate
-from boucle.during.crisis.models import Household, Message
+from boucle.during.crisis.models import Message, Stay
 from boucle.during.crisis.signals.actions.ingest import DIRECT_ORIGINS
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.accounts import rules
@@ -61,7 +61,7 @@ def _iter_requests(crises: list[Situation], wanted: Query) -> Iterator[Mention]:
 def _iter_notes(situation: Situation, wanted: Query) -> Iterator[Mention]:
     known = queries.select_known(situation).values("pk")
     notes = StatusUpdate.objects.filter(case__in=known).exclude(note="").values_list("at", "note", "case")
-    needs = Household.objects.filter(case__in=known).exclude(needs="").values_list("arrived_at", "needs", "case")
+    needs = Stay.objects.filter(case__in=known).exclude(needs="").values_list("arrived_at", "needs", "case")
     found = [row for row in (*notes, *needs) if wanted.is_named_in(row[1])]
     rows = Case.objects.select_related("merged_into").in_bulk([pk for _at, _words, pk in found])
     for at, words, pk in found:

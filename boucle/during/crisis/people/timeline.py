@@ -14,7 +14,7 @@ from boucle.during.cases import queries
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.enums import Origin
-from boucle.during.crisis.models import Household, Message, Room
+from boucle.during.crisis.models import Message, Room, Stay
 from boucle.during.crisis.people.display import DISPLACED, HABITABLE, Row, get_label
 from boucle.during.crisis.signals.senders import hash_author
 from boucle.during.mutual_aid.models import Need
@@ -89,7 +89,7 @@ def _iter_channels(case: Case) -> Iterator[Event]:
         yield Event(
             row.created_at, _("Request for help"), row.text, url=reverse("mutual_aid:dispatch", args=[row.reference])
         )
-    for stay in Household.objects.filter(is_about).exclude(needs="").select_related("shelter"):
+    for stay in Stay.objects.filter(is_about).exclude(needs="").select_related("shelter"):
         yield Event(stay.arrived_at, _("Needs noted at the shelter"), stay.needs, stay.shelter.name)
 
 

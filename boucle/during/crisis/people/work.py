@@ -6,7 +6,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Household, Signal
+from boucle.during.crisis.models import Signal, Stay
 from boucle.during.crisis.people.open_items import NEXT_STEPS
 from boucle.during.crisis.shelters.queries import HAS_UNMET_NEEDS
 from boucle.during.crisis.signals import queue
@@ -21,7 +21,7 @@ class Work:
     tasks: list[Task]
     signals: list[Signal]
     needs: list[Need]
-    stays: list[Household]  # with unmet needs
+    stays: list[Stay]  # with unmet needs
 
     def __bool__(self) -> bool:
         return any(vars(self).values())
@@ -39,7 +39,7 @@ def load_work(case: Case) -> Work:
         tasks=list(Task.objects.open().filter(signals__in=signals).distinct()),
         signals=list(signals.filter(queue.OPEN).distinct()),
         needs=list(select_open_needs().filter(is_about).select_related("contribution")),
-        stays=list(Household.objects.filter(is_about, HAS_UNMET_NEEDS).select_related("shelter")),
+        stays=list(Stay.objects.filter(is_about, HAS_UNMET_NEEDS).select_related("shelter")),
     )
 
 

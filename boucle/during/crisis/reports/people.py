@@ -10,7 +10,7 @@ from boucle.during.cases import queries as cases_queries
 from boucle.during.cases import tally as cases_tally
 from boucle.during.crisis.enums import MessageCategory
 from boucle.during.crisis.group.queries import Event
-from boucle.during.crisis.models import Household, Message, Room, Shelter
+from boucle.during.crisis.models import Message, Room, Shelter, Stay
 from boucle.during.crisis.open_items.queries import count_open, select_in_event, select_open
 from boucle.during.crisis.open_items.scope import ScopedCount
 from boucle.during.crisis.shelters import vulnerable
@@ -42,7 +42,7 @@ class PeopleCounts:
 
 def count_people(room: Room) -> PeopleCounts:
     situation = room.situation
-    has_stays = Household.objects.filter(shelter__room=room).exists()
+    has_stays = Stay.objects.filter(shelter__room=room).exists()
     sheltered = count_sheltered(room, select_shelters(room))
     safe, total, _oldest_at = cases_tally.count_registered(room.situation)
     registered = cases_queries.select_registered(room.situation).exclude(contact=None)
@@ -96,7 +96,7 @@ def count_event_requests(event: Event) -> int:
     return _count_requests(count, select("shelter_need"))[0].own
 
 
-def _count_requests(count: Callable[..., ScopedCount], needy: Iterable[Household]) -> tuple[ScopedCount, ScopedCount]:
+def _count_requests(count: Callable[..., ScopedCount], needy: Iterable[Stay]) -> tuple[ScopedCount, ScopedCount]:
     """Return (unmet requests for help, open signals that may turn out to be requests for help)."""
     # An alarming note in a shelter's register also creates a signal. Do not count both.
     notes = list(map(build_note_message_id, needy))

@@ -8,7 +8,7 @@ from django.db.models import Q
 from boucle.during.cases.models import StatusUpdate
 from boucle.during.cases.queries import match_listed, select_all
 from boucle.during.crisis.enums import Channel, Direction
-from boucle.during.crisis.models import Household, Room
+from boucle.during.crisis.models import Room, Stay
 from boucle.during.crisis.reports.sections import CITATION
 from boucle.during.crisis.shelters.queries import select_real_shelters
 from boucle.during.crisis.signals.privacy import PUBLIC_ORIGINS
@@ -30,7 +30,7 @@ def find_listed_names(room: Room, text: str) -> list[str]:
     """Return the names in the text that appear in a register, or on the crisis's list of people."""
     territory = room.situation.territory
     registered = RegisteredPerson.objects.filter(match_granting([territory.pk], GroupAccess.NAMES, "territory"))
-    stays = Household.objects.filter(Q(shelter__room=room) | Q(shelter__in=select_real_shelters(territory)))
+    stays = Stay.objects.filter(Q(shelter__room=room) | Q(shelter__in=select_real_shelters(territory)))
     names = [*registered.values_list("contact__name", flat=True), *stays.values_list("name", flat=True)]
     names += select_all(room.situation).filter(kind__in=("person", "household")).values_list("name", flat=True)
     keys = {build_name_key(name) for name in names if name}
@@ -63,7 +63,7 @@ def _iter_private_texts(room: Room) -> Iterator[str]:
         room.signals.values_list("checks__note"),
         Need.objects.filter(contribution__situation=room.pk).values_list("contribution__text"),
         Callee.objects.filter(campaign__situation=room.pk).values_list("known", "heard"),
-        Household.objects.filter(shelter__room=room).values_list("needs"),
+        Stay.objects.filter(shelter__room=room).values_list("needs"),
         StatusUpdate.objects.filter(match_listed(room.situation, "case__")).exclude(note="").values_list("note"),
     ):
         yield from (text for row in rows for text in row if text)

@@ -7,7 +7,7 @@ from django.db import transaction
 from django.db.models import Prefetch
 from django.utils.translation import gettext as _
 
-from boucle.before.town.models import Means, Reserve
+from boucle.before.town.models import Equipment, Reserve
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Commitment, Resource, Room
@@ -63,7 +63,7 @@ def _lock_stock(room: Room, stock: Stock) -> Stock:
     rows = Resource.objects.filter(**key)
     if not rows.update(**values):
         Resource.objects.create(**key, **values)
-    loans = queries.map_loans([source] if isinstance(source, Means) else [], is_played=is_exercise(room))
+    loans = queries.map_loans([source] if isinstance(source, Equipment) else [], is_played=is_exercise(room))
     current = list(rows.prefetch_related(Prefetch("commitments", queries.select_current())))
     return queries.build_stock(source, current, loans[source.pk])
 

@@ -10,11 +10,12 @@ from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
-from boucle.before.town.models import Means, Reserve
+from boucle.before.town.models import Equipment, Reserve
 from boucle.before.town.records import offers
 from boucle.during.crisis.enums import RequestStepKind
 from boucle.during.crisis.models import Commitment, Resource, ResourceRequest, Room
 from boucle.during.crisis.queries import find_lending_group, is_exercise
+from boucle.foundation.core import stored_labels
 from boucle.foundation.files.cells import statuses
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks.enums import OPEN_STATUSES
@@ -31,7 +32,7 @@ class Stock:
     uses `entry`.
     """
 
-    entry: Means | Reserve | None
+    entry: Equipment | Reserve | None
     resource: Resource | None
     commitments: list[Commitment]
     loans: list[ResourceRequest] = field(default_factory=list)
@@ -42,14 +43,14 @@ class Stock:
         return sum(each.quantity for each in self.commitments) + sum(each.quantity for each in self.loans)
 
     @property
-    def source(self) -> Means | Reserve | Resource:
+    def source(self) -> Equipment | Reserve | Resource:
         source = self.entry or self.resource
         assert source is not None
         return source
 
     @property
     def key(self) -> str:
-        return f"{self.source._meta.model_name}-{self.source.pk}"
+        return f"{stored_labels.get_name(self.source)}-{self.source.pk}"
 
     @property
     def is_team(self) -> bool:
@@ -99,7 +100,7 @@ def match_in_play() -> Q:
     return Q(is_exercise=False) | Q(partner=None) | Q(is_running)
 
 
-def map_loans(means: Sequence[Means], *, is_played: bool) -> dict[int | None, list[ResourceRequest]]:
+def map_loans(means: Sequence[Equipment], *, is_played: bool) -> dict[int | None, list[ResourceRequest]]:
     """Return the loans that are still out, by id of equipment. Those of exercises count only in exercises."""
     lent = ResourceRequest.objects.filter(is_incoming=True, state=RequestStepKind.ACCEPTED, is_exercise=is_played)
     loans = defaultdict(list)
@@ -108,12 +109,12 @@ def map_loans(means: Sequence[Means], *, is_played: bool) -> dict[int | None, li
     return loans
 
 
-def build_stock(entry: Means | Reserve | None, rows: Sequence[Resource], loans: Sequence[ResourceRequest]) -> Stock:
+def build_stock(entry: Equipment | Reserve | None, rows: Sequence[Resource], loans: Sequence[ResourceRequest]) -> Stock:
     """A plan's entry has two rows if the site and its standby laptop each made one."""
     return Stock(entry, next(iter(rows), None), [each for row in rows for each in row.commitments.all()], list(loans))
 
 
-def list_owner_stocks(means: Sequence[Means], *, is_played: bool) -> list[Stock]:
+def list_owner_stocks(means: Sequence[Equipment], *, is_played: bool) -> list[Stock]:
     """Return each piece of equipment as its owner has it, in real crises or in running exercises."""
     is_counted = Q(room__isnull=False, room__situation__closed_at=None) if is_played else Q(room=None)
     counted = Resource.objects.filter(is_counted, means__in=means)
@@ -124,9 +125,9 @@ def list_owner_stocks(means: Sequence[Means], *, is_played: bool) -> list[Stock]
     return [build_stock(each, rows[each.pk], loans[each.pk]) for each in means]
 
 
-def select_usable_means(territory: Territory) -> QuerySet[Means]:
+def select_usable_means(territory: Territory) -> QuerySet[Equipment]:
     """Select what a room commits without asking. What its group offers is lent, even if a shared plan lists it."""
-    usable = presets.select_usable_entries(Means, territory)
+    usable = presets.select_usable_entries(Equipment, territory)
     group = find_lending_group(territory)
     if group is None or group == territory:
         return usable

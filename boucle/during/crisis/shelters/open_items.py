@@ -9,7 +9,7 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.crisis.models import Household, Shelter
+from boucle.during.crisis.models import Shelter, Stay
 from boucle.during.crisis.shelters.queries import HAS_UNMET_NEEDS, IS_IN_USE, format_occupancy
 from boucle.foundation.core.open_items import Words
 from boucle.foundation.open_items.enums import Tab
@@ -24,8 +24,8 @@ def list_kinds() -> list[Kind]:
 
 
 def _declare_shelters() -> Kind:
-    needy = Household.objects.filter(HAS_UNMET_NEEDS, shelter=OuterRef("pk"))
-    doubtful = Household.objects.filter(shelter=OuterRef("pk"), is_superseded=False, case__similar_to__isnull=False)
+    needy = Stay.objects.filter(HAS_UNMET_NEEDS, shelter=OuterRef("pk"))
+    doubtful = Stay.objects.filter(shelter=OuterRef("pk"), is_superseded=False, case__similar_to__isnull=False)
     return Kind(
         name="shelter",
         label=gettext_lazy("Shelters in use"),
@@ -68,7 +68,7 @@ def _declare_needs() -> Kind:
     return Kind(
         name="shelter_need",
         label=gettext_lazy("Needs noted in shelters"),
-        records=Household.objects.select_related("shelter"),
+        records=Stay.objects.select_related("shelter"),
         is_open=HAS_UNMET_NEEDS,
         columns=name_columns("arrived_at", room="shelter__room", territory="shelter__room__situation__territory"),
         build=lambda stay: Facts(
@@ -87,7 +87,7 @@ def _declare_needs() -> Kind:
             owner=stay.shelter.name,
         ),
         watches=[
-            Watch(Household),
+            Watch(Stay),
             Watch(Shelter, "shelter", changing="room"),
             Watch(Situation, "shelter__room", changing="territory"),
         ],

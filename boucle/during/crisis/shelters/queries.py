@@ -25,7 +25,7 @@ from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine import matching
 from boucle.during.cases.enums import Instruction
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Household, Room, Shelter, Zone
+from boucle.during.crisis.models import Room, Shelter, Stay, Zone
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters.exposure import HazardAreas
 from boucle.foundation.core import text
@@ -230,7 +230,7 @@ def select_offered(situation: Situation, *, is_by_link: bool) -> QuerySet[Case]:
 
     Without an account, it offers only those whom a shelter expects. Being in a register is not such a reason.
     """
-    current = Household.objects.filter(is_superseded=False, case__isnull=False).values("case")
+    current = Stay.objects.filter(is_superseded=False, case__isnull=False).values("case")
     is_part = Q(pk__in=current, size__lt=F("headcount"))
     known = cases_queries.select_known(situation).filter(cases_queries.IS_NAMED, continued_as=None)
     offered = known.filter(Q(merged_into=None) | is_part).exclude(key__startswith="shelter:")
@@ -250,18 +250,18 @@ def select_expected(shelter: Shelter) -> QuerySet[Case]:
     return expected.filter(Q(zone__shelter=shelter) | is_here)
 
 
-def search_households(shelters: list[Shelter], query: str) -> QuerySet[Household]:
+def search_households(shelters: list[Shelter], query: str) -> QuerySet[Stay]:
     """Select the stays that match a name, an address or the digits of a phone number."""
-    stays = Household.objects.filter(shelter__in=shelters, is_superseded=False).exclude(name="")
+    stays = Stay.objects.filter(shelter__in=shelters, is_superseded=False).exclude(name="")
     wanted = matching.Query(query)
     rows = stays.values_list("pk", "name", "address", "phone")
-    found = Household.objects.filter(pk__in=[pk for pk, *described in rows if wanted.finds(*described)])
+    found = Stay.objects.filter(pk__in=[pk for pk, *described in rows if wanted.finds(*described)])
     return found.select_related("shelter").order_by(F("left_at").desc(nulls_first=True), "name_key", "id")
 
 
 def count_received(room: Room) -> int | None:
     """Return how many people the room's shelters have received; None if no register has an entry."""
-    total: int | None = Household.objects.filter(shelter__room=room, is_superseded=False).aggregate(n=Sum("size"))["n"]
+    total: int | None = Stay.objects.filter(shelter__room=room, is_superseded=False).aggregate(n=Sum("size"))["n"]
     return total
 
 

@@ -5,7 +5,7 @@ A match on a name or phone number is only a hint: it never marks anybody as safe
 
 from collections.abc import Iterable
 
-from boucle.during.crisis.models import Household
+from boucle.during.crisis.models import Stay
 from boucle.during.crisis.shelters.queries import select_real_shelters
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import phones
@@ -16,10 +16,10 @@ from boucle.foundation.territories.queries import match_granting, match_within
 
 
 def match_stays(
-    people: Iterable[RegisteredPerson], stays: Iterable[Household], country: str
-) -> dict[RegisteredPerson, Household]:
+    people: Iterable[RegisteredPerson], stays: Iterable[Stay], country: str
+) -> dict[RegisteredPerson, Stay]:
     """Map each person to a stay with the same name or phone number. People without one are left out."""
-    index: dict[str, Household] = {}
+    index: dict[str, Stay] = {}
     for stay in stays:
         index |= dict.fromkeys(
             filter(None, [build_name_key(stay.name), *phones.list_numbers(stay.phone, country)]), stay
@@ -34,12 +34,12 @@ def match_stays(
     return matches
 
 
-def find_current_stays(people: Iterable[RegisteredPerson], territory: Territory) -> dict[RegisteredPerson, Household]:
+def find_current_stays(people: Iterable[RegisteredPerson], territory: Territory) -> dict[RegisteredPerson, Stay]:
     """Map each person who seems to be in a real shelter to their stay there.
 
     A group does not compare its people with the registers of a commune that keeps its names from it.
     """
     path = "shelter__room__situation__territory"
     is_withheld = match_within([territory.pk], path) & ~match_granting([territory.pk], GroupAccess.NAMES, path)
-    stays = Household.objects.filter(shelter__in=select_real_shelters(territory), left_at=None, is_superseded=False)
+    stays = Stay.objects.filter(shelter__in=select_real_shelters(territory), left_at=None, is_superseded=False)
     return match_stays(people, stays.exclude(is_withheld).select_related("shelter"), territory.country)

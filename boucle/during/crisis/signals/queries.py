@@ -8,7 +8,7 @@ from django.db.models import QuerySet
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import MessageCategory, Urgency, VerificationLevel
-from boucle.during.crisis.models import Household, Message, Signal
+from boucle.during.crisis.models import Message, Signal, Stay
 from boucle.during.crisis.signals.engine import independence
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Task
@@ -55,15 +55,15 @@ def iter_message_refs(messages: QuerySet[Message]) -> Iterator[tuple[int, indepe
         yield signal, independence.MessageRef(id_, author or (f"source {source}" if source else ""), copies)
 
 
-def build_note_message_id(household: Household) -> str:
+def build_note_message_id(household: Stay) -> str:
     """Return the `external_id` of the message sent for the household's current note, if it was alarming."""
     return build_message_id(uuid5(household.form_key, household.needs))
 
 
-def list_signal_households(signal: Signal) -> list[Household]:
+def list_signal_households(signal: Signal) -> list[Stay]:
     """Return the households whose alarming check-in note is a message of this signal (a reported event)."""
     ids = set(signal.messages.filter(external_id__startswith=MESSAGE_PREFIX).values_list("external_id", flat=True))
-    needy = Household.objects.filter(shelter__room=signal.room_id).exclude(needs="")
+    needy = Stay.objects.filter(shelter__room=signal.room_id).exclude(needs="")
     return [each for each in needy if build_note_message_id(each) in ids] if ids else []
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from django.utils.crypto import salted_hmac
 
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.during.crisis.models import AlertSubscriber, Room
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import phones
@@ -31,7 +31,7 @@ def _list_candidates(key: str) -> Iterator[tuple[int, str, str]]:
     for pk, country, numbers in registered.values_list("territory", "territory__country", "phones"):
         yield from ((pk, country, each) for each in numbers)
     columns = ("town", "town__country", "contact__phone", "public_phone")
-    for pk, country, *cells in Person.objects.filter(phone_keys__key=key).values_list(*columns):
+    for pk, country, *cells in Role.objects.filter(phone_keys__key=key).values_list(*columns):
         yield from ((pk, country, each) for cell in cells for each in phones.split(cell or ""))
 
 

@@ -7,7 +7,7 @@ from django import template
 from django.db.models import Q
 
 from boucle.during.cases.models import StatusUpdate
-from boucle.during.crisis.models import Household, Shelter
+from boucle.during.crisis.models import Shelter, Stay
 from boucle.during.crisis.people import picker
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.shelters.queries import select_expected, select_offered
@@ -22,8 +22,8 @@ register = template.Library()
 
 @register.simple_tag(takes_context=True)
 def list_questions(
-    context: template.Context, shelter: Shelter, stays: Sequence[Household], user: User | None
-) -> list[tuple[Household, picker.Offer]]:
+    context: template.Context, shelter: Shelter, stays: Sequence[Stay], user: User | None
+) -> list[tuple[Stay, picker.Offer]]:
     """Return the first stays whose case asks about a lookalike that this reader may be offered, each with it."""
     asked = {stay: stay.case.similar_to_id for stay in stays if stay.case}
     if not asked or getattr(context["request"], "is_read_only", False):

@@ -9,7 +9,7 @@ from typing import Generic, TypeVar
 from django.db.models import Q, QuerySet
 
 from boucle.before.plans.entries.presets import ACTIVE_STATES
-from boucle.before.town.models import Stake
+from boucle.before.town.models import Site
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import areas as maps_areas
 from boucle.during.crisis.models import AlertSubscriber, Zone
@@ -98,16 +98,16 @@ class Impact:
         return rows.select_related("contact").prefetch_related("territory").order_by("contact__street", "pk")
 
     @cached_property
-    def sites(self) -> Group[Stake]:
+    def sites(self) -> Group[Site]:
         return _group_by_verdict((each, self.contains(each.location)) for each in self.list_sites())
 
-    def list_sites(self) -> list[Stake]:
+    def list_sites(self) -> list[Site]:
         """A plan that is shared adds its sites that may be public, without their contact."""
         places = self._granting
-        shared = Stake.objects.filter(
+        shared = Site.objects.filter(
             is_open=True, section__plan__shared_with__in=places, section__contribution__state__in=ACTIVE_STATES
         )
-        stakes = Stake.objects.filter(Q(town__in=places) | Q(pk__in=shared.values("pk")), is_retired=False)
+        stakes = Site.objects.filter(Q(town__in=places) | Q(pk__in=shared.values("pk")), is_retired=False)
         sites = list(
             stakes.annotate(is_own=Q(town__in=places)).select_related("town", "contact").order_by("name", "pk")
         )

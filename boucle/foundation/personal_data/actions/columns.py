@@ -5,6 +5,7 @@ from typing import Any
 
 from django.db import models, transaction
 
+from boucle.foundation.core import stored_labels
 from boucle.foundation.personal_data import engine, events, registry
 from boucle.foundation.personal_data.registry import Rows
 from boucle.foundation.territories.addresses import stored
@@ -23,7 +24,7 @@ def blank(rows: Rows, *, keeps_unique: bool = False) -> int:
 
     `keeps_unique` skips the columns that two rows cannot share, which the table's role erases in its own way.
     """
-    table = registry.TABLES.get(rows.model._meta.label)
+    table = registry.TABLES.get(stored_labels.get_label(rows.model))
     if table is None:
         return 0
     unique = {name for each in rows.model._meta.constraints for name in getattr(each, "fields", ()) if keeps_unique}
@@ -34,7 +35,7 @@ def blank(rows: Rows, *, keeps_unique: bool = False) -> int:
 
 def mask(rows: Rows, change: Callable[[str], str], *, only: str = "") -> int:
     """Apply `change` to the rows' free text, and return how many rows it altered."""
-    names = (only or registry.TABLES[rows.model._meta.label].text).split()
+    names = (only or registry.TABLES[stored_labels.get_label(rows.model)].text).split()
     if not names:
         return 0
     ids = [pk for pk, *values in rows.values_list("pk", *names) if engine.map_strings(values, change) != values]

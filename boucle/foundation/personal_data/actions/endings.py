@@ -13,7 +13,7 @@ from django.db import transaction
 from django.db.models import Model
 from django.utils.crypto import salted_hmac
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, stored_labels
 from boucle.foundation.personal_data.models import Ending
 from boucle.foundation.personal_data.registry import Rows, select_all
 
@@ -35,9 +35,9 @@ def record(kind: str, **content: Any) -> None:
 def record_rows(kind: str, rows: Rows | Model, **content: Any) -> None:
     """Call it before the rows change. Its replay gets them as its first argument."""
     if isinstance(rows, Model):
-        rows = select_all(rows._meta.label).filter(pk=rows.pk)
+        rows = select_all(stored_labels.get_label(rows)).filter(pk=rows.pk)
     if digests := list(hash_rows(rows)):
-        record(kind, model=rows.model._meta.label, digests=digests, **content)
+        record(kind, model=stored_labels.get_label(rows.model), digests=digests, **content)
 
 
 def delete(rows: Rows) -> None:

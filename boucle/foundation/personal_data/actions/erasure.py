@@ -9,7 +9,7 @@ from typing import Any
 from django.conf import settings
 from django.db import transaction
 
-from boucle.foundation.core import clock, phones
+from boucle.foundation.core import clock, phones, stored_labels
 from boucle.foundation.core.identity import Identity
 from boucle.foundation.core.text import fold
 from boucle.foundation.personal_data import engine, patterns, queries, registry
@@ -91,7 +91,7 @@ def erase_territory(*, territory: Territory, tables: Iterable[registry.Rows], sp
         for batch in _iter_batches(rows):
             with transaction.atomic():
                 count += _erase_records(role, batch)
-    for rows in (each for each in tables if each.model._meta.label in registry.TABLES):
+    for rows in (each for each in tables if stored_labels.get_label(each.model) in registry.TABLES):
         for batch in _iter_batches(rows):
             columns.blank(batch, keeps_unique=True)
     territories_actions.bump_revision(territory_id=territory.pk)

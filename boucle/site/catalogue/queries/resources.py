@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.models import EntryChange, Section
-from boucle.before.town.models import Means, Refuge
+from boucle.before.town.models import Equipment, Refuge
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_within
 from boucle.site.catalogue import engine
@@ -33,7 +33,7 @@ OWN_FIELDS = ("quantity", "seats", "beds", "hours_without_power", "access")
 
 def _list_entries(territory: Territory) -> list[tuple[Section, Any]]:
     sections = entries_queries.select_public_sections().filter(match_within([territory.pk], "plan__territory"))
-    tables: list[QuerySet[Any]] = [Refuge.objects.filter(is_open=True), Means.objects.filter(is_open=True)]
+    tables: list[QuerySet[Any]] = [Refuge.objects.filter(is_open=True), Equipment.objects.filter(is_open=True)]
     listed = (entries_queries.list_with_sections(rows, sections) for rows in tables)
     return [pair for pairs in listed for pair in sorted(pairs, key=lambda pair: pair[1].pk)]
 
@@ -42,7 +42,7 @@ def iter_rows(territory: Territory, selection: Selection) -> Iterator[Row]:
     return engine.filter_rows((_build_row(*pair) for pair in _list_entries(territory)), selection)
 
 
-def _build_row(section: Section, entry: Refuge | Means) -> Row:
+def _build_row(section: Section, entry: Refuge | Equipment) -> Row:
     plan = section.plan
     if isinstance(entry, Refuge):
         prefix = "refuge"
@@ -61,7 +61,7 @@ def _build_row(section: Section, entry: Refuge | Means) -> Row:
         "plan": plan.name,
         "url": shared.build_url("plans:section", section.contribution.reference),
     }
-    return Row((int(isinstance(entry, Means)), entry.pk), values)
+    return Row((int(isinstance(entry, Equipment)), entry.pk), values)
 
 
 def summarize(territory: Territory) -> Summary:

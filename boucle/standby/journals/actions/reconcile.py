@@ -9,7 +9,7 @@ from boucle.during.cases.models import DOOR_FIELDS, Case
 from boucle.during.cases.queries import IS_ADDRESS
 from boucle.during.crisis.closure.actions.merge import move_late_rows
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Commitment, Household, Team, TeamMember, Zone
+from boucle.during.crisis.models import Commitment, Stay, Team, TeamMember, Zone
 from boucle.during.crisis.orders.actions import roll
 from boucle.during.crisis.orders.addresses import Doors, select_evacuated_zones
 from boucle.during.crisis.people.actions import stays as stays_actions
@@ -27,11 +27,11 @@ def reconcile(merge: Merge, apart_since: datetime | None = None) -> None:
     _merge_teams(merge)
     _assign_doors(merge)
     stays = [pk for label, pk in merge.contested if label == "watch.Household"]
-    for stay in Household.objects.filter(pk__in=stays).exclude(name="").select_related("shelter__room__situation"):
+    for stay in Stay.objects.filter(pk__in=stays).exclude(name="").select_related("shelter__room__situation"):
         stays_actions.record_stays(situation=stay.shelter.room.situation, stays=[stay])
     _apply_orders(merge)
     if apart_since:
-        arrivals = {each.pk for each in merge.applied if each.model is Household and each.old is None}
+        arrivals = {each.pk for each in merge.applied if each.model is Stay and each.old is None}
         identity.merge_stays_made_apart(stay_ids=arrivals, since=apart_since)
         _keep_crossed_releases(merge, apart_since)
 

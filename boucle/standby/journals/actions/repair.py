@@ -17,7 +17,6 @@ from boucle.during.crisis.classification.classifier import Classification
 from boucle.during.crisis.enums import MessageCategory, Topic, Urgency
 from boucle.during.crisis.models import (
     AlertDispatch,
-    Household,
     LogEntry,
     Message,
     PublicAlert,
@@ -25,6 +24,7 @@ from boucle.during.crisis.models import (
     Shelter,
     Signal,
     SituationReport,
+    Stay,
     Zone,
 )
 from boucle.during.crisis.orders.actions import approval
@@ -63,7 +63,7 @@ def repair_derived_data(merge: Merge) -> None:
         elif signal.messages_count != signal.messages.count():  # a message's move is held as a conflict
             source_counts.recount_sources({signal.pk: signal})
     _reopen_corrected_messages(merge)
-    for shelter in _load_affected(merge, Shelter, {Shelter: "id", Household: "shelter_id"}):
+    for shelter in _load_affected(merge, Shelter, {Shelter: "id", Stay: "shelter_id"}):
         _repair_shelter(shelter, is_contested=("watch.Shelter", shelter.pk) in merge.contested)
     for site_shelter, duplicate in merge.duplicate_shelters:
         _archive_duplicate_shelter(site_shelter, duplicate)

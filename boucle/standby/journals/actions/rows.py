@@ -15,6 +15,7 @@ from boucle.during.crisis.models import LogEntry, Shelter, SituationReport
 from boucle.during.crisis.reports.sections import CITATION
 from boucle.during.crisis.shelters.queries import find_duplicate_shelter
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import stored_labels
 from boucle.foundation.lifecycle import engine as lifecycle_engine
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
@@ -126,7 +127,7 @@ class Merge:
         return change.row
 
     def _get_number(self, model: Any, parent: int, number: int | None) -> Any:
-        return self.mapping.get(f"{model._meta.label}:{parent}#{number}", number)
+        return self.mapping.get(f"{stored_labels.get_label(model)}:{parent}#{number}", number)
 
     def _renumber_citations(self, room: int, text: str) -> str:
         return CITATION.sub(

@@ -18,7 +18,7 @@ from django.db import connection, transaction
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import clock, ids, stored_labels
 from boucle.foundation.open_items.actions import store as open_items_store
 from boucle.foundation.open_items.registry import get_kinds
 from boucle.foundation.server.actions import sequences
@@ -133,7 +133,7 @@ def _iter_incoming(current: State) -> Iterator[list[Any]]:
     copy = state.get_path(state.COPY_FILE)
     base = state.get_path(current.base_file)
     for label, old, new in changes.iter_differences(copy, base, policies.list_shared_models()):
-        forced = policies.get_policy(apps.get_model(label)).forced
+        forced = policies.get_policy(stored_labels.get_model(label)).forced
         if old and new and any(old[name] != value for name, value in forced.items()):
             continue  # still in the laptop's own queue
         if new:
@@ -185,6 +185,6 @@ def _delete_orphans(parents: set[str]) -> None:
     local: set[Any] = set(apps.get_models(include_auto_created=True)) - set(policies.list_shared_models())
     for model in local:
         for field in model._meta.concrete_fields:
-            if field.is_relation and field.related_model._meta.label in parents:
+            if field.is_relation and stored_labels.get_label(field.related_model) in parents:
                 linked = model._base_manager.filter(**{f"{field.name}__isnull": False})
                 linked.exclude(**{f"{field.name}__in": field.related_model._base_manager.all()}).delete()

@@ -6,7 +6,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.before.town.models import Person
+from boucle.before.town.models import Role
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.actors.actions import consent, submission
@@ -22,7 +22,7 @@ from boucle.together.directory.mapping import contacts
 
 @transaction.atomic
 def save_stakeholder(
-    *, territory: Territory, user: User, pk: int | None = None, contact: Person | None = None, **values: Any
+    *, territory: Territory, user: User, pk: int | None = None, contact: Role | None = None, **values: Any
 ) -> Stakeholder:
     accounts_rules.check_coordinate(user, territory.pk)
     rows = Stakeholder.objects.filter(territory=territory)
@@ -43,7 +43,7 @@ def save_stakeholder(
     return row
 
 
-def _link_contact(actor: Stakeholder, person: Person | None) -> None:
+def _link_contact(actor: Stakeholder, person: Role | None) -> None:
     """Link an actor to `person`, or to the contact of that name. An organisation that has none becomes one."""
     if actor.contacts.exists():
         return
@@ -53,7 +53,7 @@ def _link_contact(actor: Stakeholder, person: Person | None) -> None:
         unlinked.filter(pk=person.pk).update(actor=actor)
     elif not actor.is_person:
         phone = actor.phone if len(actor.phone) <= contacts.MAX_PHONE_LENGTH else ""
-        Person.objects.create(town=actor.territory, function=actor.name, public_phone=phone, actor=actor)
+        Role.objects.create(town=actor.territory, function=actor.name, public_phone=phone, actor=actor)
         Stakeholder.objects.filter(pk=actor.pk, phone=phone).update(phone="")
 
 

@@ -10,8 +10,9 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.before.town.models import Person
-from boucle.foundation.actors.enums import RelationType, RequestStatus, Role
+from boucle.before.town.models import Role
+from boucle.foundation.actors.enums import RelationType, RequestStatus
+from boucle.foundation.actors.enums import Role as ActorRole
 from boucle.foundation.actors.models import Relation, Stakeholder, Tie
 from boucle.foundation.core import text
 from boucle.foundation.figures.engine.arcs import ArcDiagram, Node
@@ -25,11 +26,17 @@ PHASES = {
     "during": gettext_lazy("During the crisis"),
     "after": gettext_lazy("After the crisis"),
 }
-ALWAYS_EXPECTED = (Role.LOCAL_AUTHORITY, Role.STATE, Role.ASSOCIATION, Role.COMPANY, Role.RESIDENT)
+ALWAYS_EXPECTED = (
+    ActorRole.LOCAL_AUTHORITY,
+    ActorRole.STATE,
+    ActorRole.ASSOCIATION,
+    ActorRole.COMPANY,
+    ActorRole.RESIDENT,
+)
 EXPECTED_ROLES = {
-    "before": (*ALWAYS_EXPECTED, Role.RESCUE, Role.SCHOOL),
-    "during": (*ALWAYS_EXPECTED, Role.RESCUE),
-    "after": (*ALWAYS_EXPECTED, Role.RESEARCHER),
+    "before": (*ALWAYS_EXPECTED, ActorRole.RESCUE, ActorRole.SCHOOL),
+    "during": (*ALWAYS_EXPECTED, ActorRole.RESCUE),
+    "after": (*ALWAYS_EXPECTED, ActorRole.RESEARCHER),
 }
 
 
@@ -38,7 +45,7 @@ class ActorMap:
     territory: Territory
     actors: list[Stakeholder]
     relations: list[Relation]  # those without a pk are ties confirmed in the directory
-    unmapped: list[Person]  # the town's contacts that have no role on the map yet
+    unmapped: list[Role]  # the town's contacts that have no role on the map yet
 
     @property
     def rows(self) -> list[tuple[Stakeholder, int | None]]:
@@ -84,7 +91,7 @@ def list_coverage(found: ActorMap) -> list[tuple[str, list[tuple[int, bool]]]]:
     counts = Counter((actor.role, phase) for actor in found.actors for phase in PHASES if getattr(actor, phase))
     return [
         (capfirst(str(role.label)), [(counts[role, phase], role in EXPECTED_ROLES[phase]) for phase in PHASES])
-        for role in Role
+        for role in ActorRole
     ]
 
 

@@ -9,7 +9,7 @@ from django.template import Context, Template
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from boucle.before.town.models import Means
+from boucle.before.town.models import Equipment
 from boucle.during.crisis.closure.actions import situation as closure
 from boucle.during.crisis.models import Commitment, RequestStep, ResourceRequest
 from boucle.during.crisis.neighbour_sites import offers
@@ -103,7 +103,7 @@ def test_the_group_answers_and_commits_only_if_it_acts_for_the_owner(valley, acc
 
 
 def test_a_group_that_no_longer_acts_commits_no_more(valley):
-    Means.objects.update(quantity=3)
+    Equipment.objects.update(quantity=3)
     grant(valley.limonest, GroupAccess.ACT)
     room = start(valley.group)
     commit(room, valley.group, valley.pump)
@@ -116,7 +116,7 @@ def test_a_group_that_no_longer_acts_commits_no_more(valley):
 
 
 def test_the_group_passes_a_request_to_an_owner_or_lends_its_own(valley):
-    own, room = Means.objects.create(town=valley.group.place, name="Pompe 2", variety="water"), start(valley.group)
+    own, room = Equipment.objects.create(town=valley.group.place, name="Pompe 2", variety="water"), start(valley.group)
     first, second = (ask(valley.room, valley.bron, variety="water", name="Pompe de M. Roux") for _each in range(2))
     assert "Eau (1) pour Bron" in (card := render_card(valley)) and "2 disponibles" in card and "Roux" not in card
     group = client_for(valley.group.lead)
@@ -157,7 +157,7 @@ def test_an_exercise_takes_no_real_stock_and_ends_with_its_requests(valley):
 
 
 def test_only_what_is_offered_can_be_asked_for(valley):
-    kept = Means.objects.create(town=valley.limonest.place, name="Tracteur", variety="machine")
+    kept = Equipment.objects.create(town=valley.limonest.place, name="Tracteur", variety="machine")
     grant(valley.limonest, GroupAccess.NONE)
     for means in (kept, valley.pump):
         with pytest.raises(NotAllowedError, match="plus proposé"):

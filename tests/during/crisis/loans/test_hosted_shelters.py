@@ -11,7 +11,7 @@ from boucle.during.cases import queries as cases_queries
 from boucle.during.cases import tally
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.models import Household, Shelter, Zone
+from boucle.during.crisis.models import Shelter, Stay, Zone
 from boucle.during.crisis.neighbour_sites import offers
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.reports.people import count_people
@@ -71,7 +71,7 @@ def test_the_host_keeps_the_register_and_the_commune_sees_its_people_arrive(vall
 def test_an_emergency_at_the_hosts_desk_reaches_the_crisis_room(valley):
     url, host = host_url(valley, lend(valley).shelter), client_for(valley.limonest.lead)
     host.post(url, {"name": "Morvan", "size": 1, "needs": "Insuline", "is_urgent": "on"})
-    assert host.post(url, {"household": Household.objects.get().pk, "do": "met"}).status_code == 302
+    assert host.post(url, {"household": Stay.objects.get().pk, "do": "met"}).status_code == 302
     assert valley.room.signals.get().ended_at is None
 
 

@@ -6,7 +6,7 @@ from uuid import uuid4
 from django.urls import reverse
 
 from boucle.before.town.enums import MeansType, Ownership
-from boucle.before.town.models import Means, Refuge
+from boucle.before.town.models import Equipment, Refuge
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import ResourceRequest, Room
 from boucle.during.crisis.neighbour_sites.actions import loans, requests
@@ -23,7 +23,7 @@ class Valley:
     limonest: Town
     collonges: Town
     room: Room  # Bron's
-    pump: Means
+    pump: Equipment
     gym: Refuge
 
 
@@ -31,7 +31,7 @@ def build() -> Valley:
     contributions.theme("hebergement")
     site = groups.hosting()
     owner = site.limonest.place
-    pump = Means.objects.create(town=owner, name="Motopompe", variety=MeansType.WATER, ownership=Ownership.POOLED)
+    pump = Equipment.objects.create(town=owner, name="Motopompe", variety=MeansType.WATER, ownership=Ownership.POOLED)
     gym = Refuge.objects.create(town=owner, name="Gymnase Curie", address="1 place Haute", seats=100, is_offered=True)
     return Valley(site.group, site.bron, site.limonest, site.collonges, start(site.bron), pump, gym)
 

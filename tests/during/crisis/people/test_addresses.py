@@ -8,7 +8,7 @@ from django.test import Client
 from django.urls import reverse
 from lxml import html
 
-from boucle.before.town.models import Stake
+from boucle.before.town.models import Site
 from boucle.during.cases import queries, tally
 from boucle.during.cases.actions import erasure
 from boucle.during.cases.models import Case
@@ -299,12 +299,12 @@ def test_words_that_are_written_alone_never_keep_their_former_meaning(crew):
 def test_erasing_the_words_erases_their_meaning(crew, mayor):
     place = crew.room.situation.territory
     register_actions.import_people(territory=place, user=crew.mayor, people=[ListedPerson("Eva", HOMES["Ana"])])
-    Stake.objects.create(town=place, name="Chez Eva", variety="vulnerable", address=HOMES["Ana"], is_open=False)
+    Site.objects.create(town=place, name="Chez Eva", variety="vulnerable", address=HOMES["Ana"], is_open=False)
     orders.give_order(mayor, crew.room, streets="rue du Lavoir")
     erasure.erase_cases(Case.objects.all())
     columns.blank(Contact.objects.all())
-    columns.mask(Stake.objects.all(), lambda text: text.replace(HOMES["Ana"], "…"))
-    for model in (Case, Contact, Stake):
+    columns.mask(Site.objects.all(), lambda text: text.replace(HOMES["Ana"], "…"))
+    for model in (Case, Contact, Site):
         assert "lavoir" not in str(list(model.objects.values())).lower()
         assert set(model.objects.values_list("lat")) == {(None,)}
 

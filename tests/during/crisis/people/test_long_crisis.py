@@ -15,7 +15,7 @@ from boucle.during.cases import queries
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.closure.queries import load_open_inventory
-from boucle.during.crisis.models import Household, Shelter
+from boucle.during.crisis.models import Shelter, Stay
 from boucle.during.crisis.orders.actions import roll
 from boucle.during.crisis.people.actions import mentions, rounds
 from boucle.during.crisis.reports import figures
@@ -148,7 +148,7 @@ def test_a_door_team_does_not_count_out_a_care_homes_last_residents(crew, mayor,
 def test_a_corrected_address_proposes_the_site_but_a_neighbours_does_not(crew, mayor, evacuation):
     assert arrive_from(crew, "7 route de Grimaud", 5).similar_to is None
     draft = register.HouseholdDraft("Famille Morvan", 5, address="2 route de Grimaud")
-    register.update_household(household=Household.objects.get(), user=crew.mayor, draft=draft)
+    register.update_household(household=Stay.objects.get(), user=crew.mayor, draft=draft)
     assert find(crew, "Morvan").similar_to == find(crew, "Camping")
 
 

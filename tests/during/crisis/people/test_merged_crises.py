@@ -14,7 +14,7 @@ from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.queries import is_in_force
 from boucle.during.crisis.closure.actions import merge
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Commitment, Household, Resource, Room, Shelter, Signal
+from boucle.during.crisis.models import Commitment, Resource, Room, Shelter, Signal, Stay
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.resources import actions as resources_actions
 from boucle.during.crisis.resources.queries import list_stocks
@@ -144,7 +144,7 @@ def test_what_the_laptop_adds_to_a_crisis_merged_meanwhile_joins_the_one_that_re
 
 def test_a_household_that_left_on_one_side_is_not_counted_where_the_other_moved_it(crew):
     case = check_in(crew, "Famille Hamon", 6)
-    left = change_on_laptop(Household, case.stays.get().pk, left_at=clock.now())
+    left = change_on_laptop(Stay, case.stays.get().pk, left_at=clock.now())
     gym = opening.open_shelter(room=crew.room, user=crew.mayor, draft=opening.ShelterDraft("Dojo"), form_key=uuid4())[0]
     opening.close_shelter(shelter=case.stays.get().shelter, user=crew.mayor, destination=gym)
     hand_back(left)
@@ -206,7 +206,7 @@ def test_a_journal_from_before_cases_is_still_handed_back(crew):
         "note": "",
         "is_unanswered": False,
     }
-    stay = changes.format_change(changes.Change(Household, None, changes.load_row(Household, row.stays.get().pk)))[2]
+    stay = changes.format_change(changes.Change(Stay, None, changes.load_row(Stay, row.stays.get().pk)))[2]
     stay = {name: value for name, value in stay.items() if name not in ("case_id", "replaced_by_id")} | {
         "similar_to_id": None
     }

@@ -13,7 +13,7 @@ from boucle.during.cases.engine import arrivals, matching
 from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
-from boucle.during.crisis.models import CaseAccess, Household, Shelter
+from boucle.during.crisis.models import CaseAccess, Shelter, Stay
 from boucle.during.crisis.news.forms import CallForm
 from boucle.during.crisis.people.actions import new_cases, stays
 from boucle.during.crisis.people.picker import Offer
@@ -172,7 +172,7 @@ def test_a_whole_household_ends_the_emergency_and_undoing_the_pick_restores_it(c
     page = arrive(mayor, ask(mayor, "ndiaye")[0], 3, follow=True)
     assert (find(crew, "Awa").status, tally(crew).safe, tally(crew).rows["similar"]) == ("arrived", 3, 0)
     assert 'value="unlink"' in page.text
-    mayor.post(desk(), {"do": "unlink", "household": Household.objects.get().pk})
+    mayor.post(desk(), {"do": "unlink", "household": Stay.objects.get().pk})
     assert (find(crew, "Awa").status, find(crew, "Awa").rival, occupancies()) == ("transport", "", [3, 0])
 
 
@@ -202,7 +202,7 @@ def test_a_household_that_moves_counts_once_and_a_wrong_pick_puts_it_back(crew, 
     arrive(mayor, ask(mayor, "ndiaye")[0], 3)
     arrive(mayor, ask(mayor, "ndiaye")[0], 3, at=desk("École"))
     assert (occupancies(), find(crew, "Awa").status, find(crew, "Awa").place) == ([0, 3], "arrived", "École")
-    mayor.post(desk("École"), {"do": "unlink", "household": Household.objects.first().pk})
+    mayor.post(desk("École"), {"do": "unlink", "household": Stay.objects.first().pk})
     assert (occupancies(), find(crew, "Awa").place) == ([3, 3], "Gymnase")
 
 
@@ -231,13 +231,13 @@ def test_the_next_call_page_asks_about_the_last_call(crew, mayor):
 def test_somebody_else_answers_the_question_only_for_the_cases_shown(crew, mayor):
     mayor.post(desk(), {"name": "Ndiaye", "size": 1, "case": "new", "offered": find(crew, "Awa").pk})
     mayor.post(desk(), {"name": "Daumas", "size": 1, "case": "new", "offered": "x 0"})
-    assert [each.case.similar_to for each in Household.objects.all()] == [find(crew, "Félix"), None]
+    assert [each.case.similar_to for each in Stay.objects.all()] == [find(crew, "Félix"), None]
 
 
 def test_the_lists_answer_corrects_the_shelters_and_ends_the_desks_question(crew, mayor):
     mayor.post(desk(), {"name": "Le Goff", "size": 3})
     assert "Même foyer" in mayor.post(desk("École"), {"name": "Famille LEGOFF", "size": 4}, follow=True).text
-    later, earlier = (each.case for each in Household.objects.all())
+    later, earlier = (each.case for each in Stay.objects.all())
     mayor.post(url(later, "party_link"), {"other": earlier.pk})
     assert (occupancies(), tally(crew).safe) == ([0, 4], 4) and "Même foyer" not in mayor.get(desk("École")).text
     mayor.post(url(earlier, "party_unlink"), {"other": later.pk})

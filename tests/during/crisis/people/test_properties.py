@@ -14,7 +14,7 @@ from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, reports, status
 from boucle.during.cases.enums import CaseState, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Household, Zone
+from boucle.during.crisis.models import Stay, Zone
 from boucle.during.crisis.people.actions import rounds
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.zones import actions as zones_actions
@@ -73,7 +73,7 @@ class Crisis:
         town.check_in(self.crew, self.rng.choice([each.name for each in town.PEOPLE]), self.rng.randint(1, 4))
 
     def check_out(self):
-        if stay := Household.objects.filter(left_at=None).order_by("pk").first():
+        if stay := Stay.objects.filter(left_at=None).order_by("pk").first():
             register.set_presence(household=stay, user=self.crew.mayor, is_present=False)
             self.heard[stay.case_id] = clock.now()
 
@@ -96,7 +96,7 @@ class Crisis:
     def check(self):
         rows, tally = queries.select_all(self.situation), town.tally(self.crew)
         rows = list(rows.exclude(queries.IS_RELEASED).annotate(is_safe=queries.match_state(CaseState.SAFE)))
-        stays = {stay.case_id: stay for stay in Household.objects.all()}
+        stays = {stay.case_id: stay for stay in Stay.objects.all()}
         for row in rows:
             row.stay = stays.get(row.pk)
         assert tally.rows["named"] + tally.addresses == len(rows) - len(self.groups)

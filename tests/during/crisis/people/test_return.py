@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from boucle.during.cases.actions import links, reports
 from boucle.during.cases.enums import CaseState, StatusSource
-from boucle.during.crisis.models import Household, Shelter, Zone
+from boucle.during.crisis.models import Shelter, Stay, Zone
 from boucle.during.crisis.orders.actions import returns
 from boucle.during.crisis.people import figures, timeline
 from boucle.during.crisis.people.display import Row
@@ -38,7 +38,7 @@ def declare(crew, name, status):
 
 def check_out(mayor, crew):
     page = news.route(crew, "shelter", Shelter.objects.get().pk)
-    mayor.post(page, {"do": "leave", "household": Household.objects.get().pk})
+    mayor.post(page, {"do": "leave", "household": Stay.objects.get().pk})
     assert Shelter.objects.get().occupancy == 0
 
 

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from boucle.during.cases.engine import history
-from boucle.during.cases.engine.standing import Facts, Stay, compute_standing
+from boucle.during.cases.engine.standing import Facts, Lodging, compute_standing
 
 NOON = datetime(2026, 7, 1, 12, tzinfo=UTC)
 
@@ -63,7 +63,7 @@ def test_one_camper_in_a_shelter_does_not_make_the_campsite_safe():
 
 
 def test_linked_entries_count_as_the_largest():
-    assert compute(registered=2, largest_entry=3, stays=[Stay(size=2), Stay(size=2)]).headcount == 4
+    assert compute(registered=2, largest_entry=3, stays=[Lodging(size=2), Lodging(size=2)]).headcount == 4
 
 
 def test_somebody_who_is_asked_again_keeps_their_last_place():
@@ -77,10 +77,10 @@ def test_being_well_at_home_is_not_safe_under_an_order_to_leave():
 
 def test_a_sites_people_in_a_shelter_have_left_and_arrived():
     site = {"kind": "site", "largest_entry": 10, "instruction": "leave"}
-    partial = compute(**site, stays=[Stay(size=4), Stay(size=3, is_present=False)])
+    partial = compute(**site, stays=[Lodging(size=4), Lodging(size=3, is_present=False)])
     assert (partial.status, partial.counts) == ("to_warn", {"left": 4, "arrived": 4, "missing": 0})
-    assert compute(**site, stays=[Stay(size=10)]).status == "arrived"
-    assert compute(News(1, "help"), **site, stays=[Stay(size=10)]).status == "help"
+    assert compute(**site, stays=[Lodging(size=10)]).status == "arrived"
+    assert compute(News(1, "help"), **site, stays=[Lodging(size=10)]).status == "help"
 
 
 def test_news_of_a_person_at_home_expires_and_sooner_on_life_support():
@@ -95,7 +95,7 @@ def test_neither_a_round_nor_the_return_lowers_the_count_of_evacuees():
 
 
 def test_nobody_is_safe_in_a_shelter_that_is_itself_evacuated():
-    standing = compute(News(1, "arrived", "shelter"), stays=[Stay(size=2, unsafe_shelter="Gymnase")])
+    standing = compute(News(1, "arrived", "shelter"), stays=[Lodging(size=2, unsafe_shelter="Gymnase")])
     assert (standing.status, standing.place) == ("to_warn", "Gymnase")
 
 
@@ -181,14 +181,14 @@ def test_the_peak_counts_only_those_who_were_missing_together():
 
 
 def test_a_household_has_arrived_only_once_all_of_it_is_in_a_shelter():
-    part, whole = (compute(News(1, "arrived", "shelter"), stays=[Stay(size=size)]) for size in (1, 2))
+    part, whole = (compute(News(1, "arrived", "shelter"), stays=[Lodging(size=size)]) for size in (1, 2))
     assert (part.status, part.status_at, part.counts, part.evacuated) == ("to_warn", at(9), counts(1, 1), 1)
     assert (whole.status, whole.status_at, whole.counts, whole.evacuated) == ("arrived", at(1), None, 2)
-    assert compute(stays=[Stay(size=1)], instruction="return").counts == counts(1, 1)
+    assert compute(stays=[Lodging(size=1)], instruction="return").counts == counts(1, 1)
 
 
 def test_a_site_does_not_count_its_people_in_an_evacuated_shelter_as_out():
-    site = {"kind": "site", "largest_entry": 9, "stays": [Stay(size=2, unsafe_shelter="Gymnase"), Stay(size=3)]}
+    site = {"kind": "site", "largest_entry": 9, "stays": [Lodging(size=2, unsafe_shelter="Gymnase"), Lodging(size=3)]}
     assert compute(**site).counts == counts(3, 3)
     assert compute(News(1, "warned", counts=counts(1)), instruction="return", **site).counts == counts(3, 3)
 

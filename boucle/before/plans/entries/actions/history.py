@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from boucle.before.plans.entries import types
 from boucle.before.plans.models import EntryChange, Section
 from boucle.before.town.enums import EntryVerb, StakeType
-from boucle.before.town.models import Entry, Stake
+from boucle.before.town.models import Entry, Site
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.columns import fit
@@ -35,4 +35,4 @@ def log_changes(
 
 def _is_sensitive(entry: Entry) -> bool:
     """Return whether the entry is about vulnerable people. The history does not record such an entry's values."""
-    return isinstance(entry, Stake) and entry.variety == StakeType.VULNERABLE
+    return isinstance(entry, Site) and entry.variety == StakeType.VULNERABLE

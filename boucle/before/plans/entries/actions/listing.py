@@ -15,7 +15,7 @@ from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.models import Card, Plan, Section
 from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.town.enums import EntryVerb
-from boucle.before.town.models import Entry, Person, Record, Reserve
+from boucle.before.town.models import Entry, Record, Reserve, Role
 from boucle.before.town.records import queries as records_queries
 from boucle.before.town.records.actions import locking, ordering
 from boucle.before.town.records.sets import EntrySet
@@ -70,7 +70,7 @@ def _list_new_records(records: Sequence[Any], origin: Section | None) -> None:
     """
     if origin is not None:
         _link(origin, records)
-        if isinstance(records[0], Person | Reserve):
+        if isinstance(records[0], Role | Reserve):
             return
     lists = Section.objects.filter(plan__territory=records[0].town_id, content=types.BY_MODEL[type(records[0])].content)
     seen = {origin.plan_id} if origin else set()

@@ -14,12 +14,12 @@ from boucle.before.plans import rules
 from boucle.before.plans.entries import access, queries
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.models import Plan, Section
-from boucle.before.town.models import Entry, Means, Person, Stake
+from boucle.before.town.models import Entry, Equipment, Role, Site
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock, csv_writer, downloads, page_cache
+from boucle.foundation.core import clock, csv_writer, downloads, page_cache, stored_labels
 
 GEOJSON_CONTENT_TYPE = "application/geo+json"
 
@@ -49,7 +49,7 @@ def download_staff_geojson(request: MemberRequest, slug: str, model: type[Entry]
     plan, _user = _get_exportable_plan(request, slug)
     body = _serialize_geojson(queries.list_all_entries(model, plan))
     response = HttpResponse(body, content_type=GEOJSON_CONTENT_TYPE)
-    return _as_attachment(response, plan, model.__name__.lower(), "geojson")
+    return _as_attachment(response, plan, stored_labels.get_name(model), "geojson")
 
 
 @member_view("GET")
@@ -57,7 +57,7 @@ def download_directory(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Download the directory as CSV, with private numbers. Access to each contact is logged."""
     plan, user = _get_exportable_plan(request, slug)
     return _build_csv_response(
-        request, plan, "directory", _list_directory_rows(access.export_entries(model=Person, plan=plan, reader=user))
+        request, plan, "directory", _list_directory_rows(access.export_entries(model=Role, plan=plan, reader=user))
     )
 
 
@@ -66,7 +66,7 @@ def download_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Download the inventory of resources as CSV. Access to each contact is logged."""
     plan, user = _get_exportable_plan(request, slug)
     return _build_csv_response(
-        request, plan, "means", _list_inventory_rows(access.export_entries(model=Means, plan=plan, reader=user))
+        request, plan, "means", _list_inventory_rows(access.export_entries(model=Equipment, plan=plan, reader=user))
     )
 
 
@@ -117,7 +117,7 @@ def _serialize_geojson(entries: Iterable[tuple[Section, Entry]]) -> bytes:
 
 
 def _build_feature(section: Section, entry: Entry) -> dict[str, Any]:
-    names = STAKE_COLUMNS if isinstance(entry, Stake) else MEANS_COLUMNS
+    names = STAKE_COLUMNS if isinstance(entry, Site) else MEANS_COLUMNS
     lat, lon = getattr(entry, "lat", None), getattr(entry, "lon", None)
     geometry = {"type": "Point", "coordinates": [lon, lat]} if lat is not None else None
     properties = {name: getattr(entry, name) for name in names} | _get_common_values(section, entry)
@@ -131,7 +131,7 @@ def _get_common_values(section: Section, entry: Entry) -> dict[str, Any]:
     }
 
 
-def _list_directory_rows(people: Iterable[tuple[Section, Person]]) -> Iterator[list[Any]]:
+def _list_directory_rows(people: Iterable[tuple[Section, Role]]) -> Iterator[list[Any]]:
     """Yield the header, then one row per person in call order. Contains personal data."""
     yield [*PERSON_COLUMNS, "stands_in_for", *CONTACT_COLUMNS, *COMMON_COLUMNS, "on_call"]
     for section, person in people:
@@ -144,7 +144,7 @@ def _list_directory_rows(people: Iterable[tuple[Section, Person]]) -> Iterator[l
         ]
 
 
-def _list_inventory_rows(means: Iterable[tuple[Section, Means]]) -> Iterator[list[Any]]:
+def _list_inventory_rows(means: Iterable[tuple[Section, Equipment]]) -> Iterator[list[Any]]:
     yield [*MEANS_COLUMNS, "lat", "lon", "is_open", *CONTACT_COLUMNS, *COMMON_COLUMNS]
     for section, row in means:
         yield [
@@ -158,6 +158,6 @@ def _list_cells(entry: Entry, names: Iterable[str]) -> list[Any]:
     return [getattr(entry, name) for name in names]
 
 
-def _list_contact_cells(row: Person | Means) -> list[str]:
+def _list_contact_cells(row: Role | Equipment) -> list[str]:
     contact = row.contact
     return [contact.name, contact.phone, contact.email] if contact else ["", "", ""]

@@ -7,7 +7,7 @@ from django.db.models import F, Q, QuerySet
 from django.db.models.functions import Lower
 
 from boucle.before.town.enums import EntryVerb
-from boucle.before.town.models import Entry, Holder, Person, Reserve
+from boucle.before.town.models import Entry, Holder, Reserve, Role
 from boucle.before.town.records import queries
 from boucle.before.town.records.actions import contacts, locking
 from boucle.foundation.accounts import actions as accounts_actions
@@ -47,13 +47,13 @@ def link_accounts(town: Territory, contact_ids: Collection[int] | None = None) -
 
 def choose_account(*, entry: Entry, account: User | None) -> None:
     """Staff say whose account it is, or that the entry's holder has none."""
-    if isinstance(entry, Person) and entry.contact_id:
+    if isinstance(entry, Role) and entry.contact_id:
         Holder.objects.filter(town=entry.town_id, account=account.pk if account else 0).update(account=None)
         Holder.objects.filter(contact=entry.contact_id).update(account=account, is_account_settled=True)
 
 
 def follow_entries(*, entries: list[Entry], verb: EntryVerb, changed: Collection[str], **kwargs: Any) -> None:
-    roles = [each for each in entries if isinstance(each, Person | Reserve) and each.contact_id]
+    roles = [each for each in entries if isinstance(each, Role | Reserve) and each.contact_id]
     if roles and (verb == EntryVerb.ADDED or "contact" in changed):
         _fill_blanks(link_accounts(roles[0].town, [each.contact_id or 0 for each in roles]))
 
@@ -113,7 +113,7 @@ def _fill_blanks(holders: list[Holder]) -> None:
         Contact.objects.filter(pk=contact.pk).update(
             phone=contact.phone or user.phone, email=contact.email or user.email
         )
-        contacts.index_phones(list(Person.objects.filter(contact=contact).select_related("contact")))
+        contacts.index_phones(list(Role.objects.filter(contact=contact).select_related("contact")))
 
 
 def _list_members(holders: QuerySet[Holder]) -> list[tuple[Holder, User]]:

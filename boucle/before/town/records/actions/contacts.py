@@ -7,7 +7,7 @@ from django.db.models import F, QuerySet
 
 from boucle.before.town import events
 from boucle.before.town.enums import EntryVerb
-from boucle.before.town.models import HELD_MODELS, Entry, Held, Holder, Person, PersonPhoneKey
+from boucle.before.town.models import HELD_MODELS, Entry, Held, Holder, PersonPhoneKey, Role
 from boucle.before.town.records import queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, person_names, phones, text
@@ -108,7 +108,7 @@ def correct_contact(contact: Contact, details: ContactDetails, user: User | None
 
 
 def index_phones(entries: Sequence[Entry]) -> None:
-    people = [each for each in entries if isinstance(each, Person)]
+    people = [each for each in entries if isinstance(each, Role)]
     PersonPhoneKey.objects.filter(person__in=people).delete()
     PersonPhoneKey.objects.bulk_create(
         PersonPhoneKey(person=each, key=key)
@@ -117,7 +117,7 @@ def index_phones(entries: Sequence[Entry]) -> None:
     )
 
 
-def link_deputies(directory: QuerySet[Person], principals: Mapping[int, str]) -> list[Person]:
+def link_deputies(directory: QuerySet[Role], principals: Mapping[int, str]) -> list[Role]:
     """Link each deputy to the person they replace, and return the deputies who could not be linked.
 
     `principals` maps each deputy's id to that person's job title or name. Two people cannot be each other's deputy.
@@ -131,5 +131,5 @@ def link_deputies(directory: QuerySet[Person], principals: Mapping[int, str]) ->
         if chosen is not None and chosen.pk != pk and chosen.stands_in_for_id != pk:
             by_id[pk].stands_in_for = chosen
     deputies = [by_id[pk] for pk in principals]
-    Person.objects.bulk_update(deputies, ["stands_in_for"])
+    Role.objects.bulk_update(deputies, ["stands_in_for"])
     return [deputy for deputy in deputies if deputy.stands_in_for_id is None]

@@ -11,7 +11,7 @@ from django.db import transaction
 
 from boucle.before.town import events
 from boucle.before.town.enums import EntryVerb
-from boucle.before.town.models import Entry, Held, Person, Record, Reserve
+from boucle.before.town.models import Entry, Held, Record, Reserve, Role
 from boucle.before.town.records import queries
 from boucle.before.town.records.actions import contacts, locking, ordering
 from boucle.before.town.records.sets import EntrySet
@@ -142,14 +142,14 @@ def update_entry(
 
 
 def _save_changes(entry_set: EntrySet, entry: Entry, changed: Mapping[str, Any], old_contact_id: int | None) -> None:
-    if isinstance(entry, Person | Reserve) and entry.contact_id != old_contact_id:
+    if isinstance(entry, Role | Reserve) and entry.contact_id != old_contact_id:
         entry.checked_on = entry.contact.holder.checked_on if entry.contact else None  # it vouched for somebody else
     entry.version += 1
     _validate(entry)
     entry.save()
     if getattr(entry, "contact_id", None) != old_contact_id:
         contacts.release([old_contact_id])
-    if isinstance(entry, Person) and {"contact", "public_phone"} & set(changed):
+    if isinstance(entry, Role) and {"contact", "public_phone"} & set(changed):
         contacts.index_phones([entry])
     if "rank" in changed:
         ordering.renumber_ranks(entry_set, entry)

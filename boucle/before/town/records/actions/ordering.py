@@ -7,7 +7,7 @@ from django.db.models import Max
 
 from boucle.before.town import events
 from boucle.before.town.enums import EntryVerb
-from boucle.before.town.models import Entry, Person
+from boucle.before.town.models import Entry, Role
 from boucle.before.town.records.actions import locking
 from boucle.before.town.records.sets import EntrySet
 from boucle.foundation.accounts.models import User
@@ -32,7 +32,7 @@ def get_next_position(entry_set: EntrySet) -> int:
 
 def renumber_ranks(entry_set: EntrySet, entry: Entry) -> None:
     """Renumber the call order of a directory. If two people have the same rank, `entry` comes first."""
-    if not isinstance(entry, Person):
+    if not isinstance(entry, Role):
         return
     ranked = list(entry_set.select().filter(rank__isnull=False))
     ranked.sort(key=lambda person: (person.rank, person.pk != entry.pk, person.position, person.pk))
@@ -42,13 +42,13 @@ def renumber_ranks(entry_set: EntrySet, entry: Entry) -> None:
 
 def set_ranks(ranks: Mapping[int, int]) -> None:
     """Save each person's place in the call order, given as {id: rank}. The caller must lock the town."""
-    Person.objects.bulk_update([Person(pk=pk, rank=rank) for pk, rank in ranks.items()], ["rank"])
+    Role.objects.bulk_update([Role(pk=pk, rank=rank) for pk, rank in ranks.items()], ["rank"])
 
 
 def _swap_with_neighbour(entry_set: EntrySet, entry: Entry, *, is_up: bool) -> bool:
     entries = entry_set.select()
     name = "position"
-    if isinstance(entry, Person):
+    if isinstance(entry, Role):
         entries = entries.filter(rank__isnull=entry.rank is None)
         name = "position" if entry.rank is None else "rank"
     ordered: list[Entry] = list(entries)

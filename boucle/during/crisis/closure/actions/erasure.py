@@ -7,7 +7,7 @@ from django.db.models import Q, QuerySet
 
 from boucle.during.cases.rules import NAME_RETENTION, UNRESOLVED_RETENTION
 from boucle.during.crisis.enums import Origin
-from boucle.during.crisis.models import CaseAccess, Household, Message, RegisterAccess, Signal, Team
+from boucle.during.crisis.models import CaseAccess, Message, RegisterAccess, Signal, Stay, Team
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals import queue
@@ -57,10 +57,10 @@ def erase_messages(messages: QuerySet[Message]) -> None:
         expiry.blank_contribution(report)
 
 
-def erase_households(households: QuerySet[Household]) -> None:
+def erase_households(households: QuerySet[Stay]) -> None:
     notes = Message.objects.filter(external_id__in=[signals_queries.build_note_message_id(each) for each in households])
     erase_messages(notes.exclude(match_emergency("signal")))
-    Household.objects.filter(replaced_by__in=households).update(replaced_by=None)
+    Stay.objects.filter(replaced_by__in=households).update(replaced_by=None)
     columns.blank(households)
 
 

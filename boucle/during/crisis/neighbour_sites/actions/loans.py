@@ -7,7 +7,7 @@ from uuid import UUID
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.before.town.models import Means, Refuge
+from boucle.before.town.models import Equipment, Refuge
 from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import RequestStepKind as Kind
 from boucle.during.crisis.log.actions import entries
@@ -30,7 +30,7 @@ class RequestDraft:
 
     quantity: int
     form_key: UUID
-    record: Means | Refuge | None = None
+    record: Equipment | Refuge | None = None
     variety: str = ""
     name: str = ""
     note: str = ""
@@ -70,7 +70,7 @@ def ask(*, room: Room, user: User, draft: RequestDraft) -> Asked:
     return _notify_lender(received, room, user)
 
 
-def _find_offer(sent: ResourceRequest, record: Means | Refuge) -> offers.Offer:
+def _find_offer(sent: ResourceRequest, record: Equipment | Refuge) -> offers.Offer:
     group = find_lending_group(sent.territory)
     pool = offers.rank(offers.list_pool(group, is_played=sent.is_exercise), sent.territory) if group else []
     offer = next((each for each in pool if each.record == record), None)
@@ -85,7 +85,7 @@ def _save_with_offer(request: ResourceRequest, offer: offers.Offer | None) -> No
     if offer is not None:
         request.name = offer.record.name
         request.variety = offer.variety
-        request.means = offer.record if isinstance(offer.record, Means) else None
+        request.means = offer.record if isinstance(offer.record, Equipment) else None
         request.refuge = offer.record if isinstance(offer.record, Refuge) else None
     request.save()
 
@@ -111,7 +111,7 @@ def _notify_lender(received: ResourceRequest, room: Room, user: User) -> Asked:
     return Asked(received, len(notified.unreached) < len(coordinators))
 
 
-def assign(*, request: ResourceRequest, user: User, record: Means | Refuge) -> Asked:
+def assign(*, request: ResourceRequest, user: User, record: Equipment | Refuge) -> Asked:
     """Pass a request that the group received to the owner of `record`. If that is the group, lend it at once."""
     sources.check_manage_sources(request.territory, user)
     with transaction.atomic():

@@ -6,7 +6,7 @@ from typing import Any
 from django.db import transaction
 
 from boucle.before.town.enums import EntryVerb
-from boucle.before.town.models import Stake
+from boucle.before.town.models import Site
 from boucle.during.cases import queries
 from boucle.during.cases.actions import listing, status
 from boucle.during.cases.enums import StatusSource
@@ -49,7 +49,7 @@ def add_people(*, people: Sequence[RegisteredPerson], **kwargs: Any) -> None:
         _order_unlisted(impact.zone, residents.iter_people(impact, people))
 
 
-def follow_sites(*, entries: Sequence[Stake], verb: EntryVerb, changed: dict[str, list[str]], **kwargs: Any) -> None:
+def follow_sites(*, entries: Sequence[Site], verb: EntryVerb, changed: dict[str, list[str]], **kwargs: Any) -> None:
     """List the town's new or moved sites, and keep those that are listed in step with their record."""
     if verb == EntryVerb.CHANGED:
         for site in entries:
@@ -58,7 +58,7 @@ def follow_sites(*, entries: Sequence[Stake], verb: EntryVerb, changed: dict[str
         _order_unlisted(impact.zone, residents.iter_sites(impact, entries))
 
 
-def _correct_site(site: Stake, changed: dict[str, list[str]]) -> None:
+def _correct_site(site: Site, changed: dict[str, list[str]]) -> None:
     """The record's head count holds until staff count the site's people themselves."""
     old_name, old_address = (changed.get(name, [getattr(site, name)])[0] for name in ("name", "address"))
     is_here = match_containing(site.town_id)

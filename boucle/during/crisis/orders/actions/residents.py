@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from boucle.before.town.enums import NEVER_OPEN_STAKES, StakeType
-from boucle.before.town.models import Stake
+from boucle.before.town.models import Site
 from boucle.during.cases import engine, queries, registry
 from boucle.during.cases.actions import listing
 from boucle.during.cases.engine import lookalikes
@@ -29,7 +29,7 @@ BY_PHONE = (AlertChannel.SMS, AlertChannel.CALL)
 Found = tuple[Case, bool]  # a draft, and whether it cannot leave alone
 
 
-def iter_sites(impact: Impact, sites: Iterable[Stake]) -> Iterator[Found]:
+def iter_sites(impact: Impact, sites: Iterable[Site]) -> Iterator[Found]:
     room = impact.zone.room
     for site in sites:
         is_occupied = site.people or site.variety in OCCUPIED_SITES
@@ -131,7 +131,7 @@ def build_site_key(name: str, address: str) -> str:
     return fit(Case, "key", f"site:{text.fold(f'{name} {address}')}")
 
 
-def build_site(room: Room, site: Stake, *, is_unlocated: bool) -> Case:
+def build_site(room: Room, site: Site, *, is_unlocated: bool) -> Case:
     numbers = [site.contact.phone] if site.contact and not is_exercise(room) else []
     identity = listing.describe(room.situation, site.name, numbers, site.location, site.need)
     key = build_site_key(site.name, site.address)

@@ -10,7 +10,7 @@ from django.utils.text import Truncator
 from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Section
 from boucle.before.town.enums import Ownership
-from boucle.before.town.models import Means
+from boucle.before.town.models import Equipment
 from boucle.during.crisis.alerts import evacuations
 from boucle.during.crisis.alerts.queries import is_widening
 from boucle.during.crisis.enums import CapMessageType, DecreeKind, ZoneKind
@@ -74,8 +74,8 @@ def build_zone_initial(zone: Zone) -> dict[str, Any]:
     return initial | {"subject": Truncator(zone.where).chars(MAX_SUBJECT_LENGTH)}
 
 
-def select_requisitionable(room: Room) -> QuerySet[Means]:
-    return presets.select_usable_entries(Means, room.situation.territory).filter(ownership=Ownership.PRIVATE)
+def select_requisitionable(room: Room) -> QuerySet[Equipment]:
+    return presets.select_usable_entries(Equipment, room.situation.territory).filter(ownership=Ownership.PRIVATE)
 
 
 def list_plan_laws(territory: Territory, topic: str) -> list[str]:

@@ -13,7 +13,7 @@ from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Declaration, Household, Signal
+from boucle.during.crisis.models import Declaration, Signal, Stay
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.signals.actions import dispatch as signals_dispatch
 from boucle.during.crisis.zones.impact import Impact
@@ -171,10 +171,10 @@ def correct_identity(*, case: Case, draft: Case) -> None:
     case.location = draft.location
     case.save(update_fields=["name", "name_key", "phones", "address"])
     case.stays.exclude(name="").update(
-        name=fit(Household, "name", case.name),
+        name=fit(Stay, "name", case.name),
         name_key=case.name_key,
-        phone=fit(Household, "phone", ", ".join(case.phones.splitlines())),
-        **Household.build_columns(case.location),
+        phone=fit(Stay, "phone", ", ".join(case.phones.splitlines())),
+        **Stay.build_columns(case.location),
     )
 
 

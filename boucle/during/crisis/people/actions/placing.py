@@ -6,12 +6,12 @@ from typing import Any
 from django.db import transaction
 from django.db.models import QuerySet
 
-from boucle.before.town.models import Stake
+from boucle.before.town.models import Site
 from boucle.during.cases import queries
 from boucle.during.cases.actions import status
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
-from boucle.during.crisis.models import AlertSubscriber, Household, Message
+from boucle.during.crisis.models import AlertSubscriber, Message, Stay
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.orders.actions import residents, roll
 from boucle.during.crisis.people.actions import new_cases, room
@@ -54,14 +54,14 @@ def _cannot_leave_alone(case: Case) -> bool:
     return residents.cannot_leave_alone(case) or _select_sites(case).filter(variety__in=residents.CARE_SITES).exists()
 
 
-def _select_sites(row: Case) -> QuerySet[Stake]:
-    return Stake.objects.filter(town=row.territory_id, name=row.name) if row.origin == "site" else Stake.objects.none()
+def _select_sites(row: Case) -> QuerySet[Site]:
+    return Site.objects.filter(town=row.territory_id, name=row.name) if row.origin == "site" else Site.objects.none()
 
 
 def _iter_sources(row: Case) -> Iterator[QuerySet[Any]]:
     yield Contact.objects.filter(pk=row.contact_id or 0)
     yield Contact.objects.authors().filter(contribution__need__case=row)
-    yield Household.objects.filter(case=row)
+    yield Stay.objects.filter(case=row)
     yield Message.objects.filter(case=row)
     yield _select_subscriptions(row)
     yield _select_sites(row)

@@ -9,7 +9,7 @@ from boucle.during.cases.actions import links, reports, splits
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import MESSAGE, CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Household
+from boucle.during.crisis.models import Stay
 from boucle.during.crisis.people import picker
 from boucle.during.crisis.shelters.actions import register
 from boucle.foundation.accounts.models import User
@@ -77,7 +77,7 @@ def _correct_register(rest: Case, remaining: int, user: User | None) -> None:
     """Those who are followed apart come first from the people who had not arrived, then from the last arrivals."""
     if rest.kind == CaseKind.SITE:
         return
-    stays = list(Household.objects.filter(queries.match_group(rest, "case__"), is_superseded=False).order_by("pk"))
+    stays = list(Stay.objects.filter(queries.match_group(rest, "case__"), is_superseded=False).order_by("pk"))
     for number, stay in enumerate(stays, 1):
         later_lines = len(stays) - number  # each keeps one person
         size = max(1, min(stay.size, remaining - later_lines))

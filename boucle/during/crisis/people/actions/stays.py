@@ -11,10 +11,10 @@ from django.db.models.functions import Coalesce
 from boucle.during.cases import engine, events, queries
 from boucle.during.cases.actions import links, listing, sharing, status
 from boucle.during.cases.engine.loans import Loan
-from boucle.during.cases.engine.standing import Stay
+from boucle.during.cases.engine.standing import Lodging
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
-from boucle.during.crisis.models import Household, Shelter
+from boucle.during.crisis.models import Shelter, Stay
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.shelters.queries import match_evacuated
@@ -28,15 +28,15 @@ from boucle.foundation.situations.models import Situation
 DESCRIBED = ("name", "name_key", "phones", "size")
 
 
-def find_stays(case_ids: Collection[int]) -> dict[int, Stay | None]:
-    stays = list(Household.objects.filter(case__in=case_ids))
+def find_stays(case_ids: Collection[int]) -> dict[int, Lodging | None]:
+    stays = list(Stay.objects.filter(case__in=case_ids))
     shelters = Shelter.objects.filter(match_evacuated(), pk__in={stay.shelter_id for stay in stays})
     unsafe = dict(shelters.values_list("pk", "name"))
     return {stay.case_id or 0: None if stay.is_superseded else _describe(stay, unsafe) for stay in stays}
 
 
-def _describe(stay: Household, unsafe: dict[int, str]) -> Stay:
-    return Stay(
+def _describe(stay: Stay, unsafe: dict[int, str]) -> Lodging:
+    return Lodging(
         size=stay.size,
         left_behind=stay.left_behind or 0,
         arrived_at=stay.arrived_at,
@@ -46,7 +46,7 @@ def _describe(stay: Household, unsafe: dict[int, str]) -> Stay:
 
 
 @transaction.atomic
-def record_stays(*, situation: Situation, stays: Sequence[Household], user: User | None = None, **kwargs: Any) -> None:
+def record_stays(*, situation: Situation, stays: Sequence[Stay], user: User | None = None, **kwargs: Any) -> None:
     """Follow these entries of a shelter's register: arrivals, corrections, transfers and departures."""
     new = [stay for stay in stays if stay.case_id is None]
     _list_stays(situation, new)
@@ -78,7 +78,7 @@ def _look_for_relatives(case_ids: list[int]) -> None:
         links.propose_links(case.situation, [case])
 
 
-def _list_stays(situation: Situation, stays: Sequence[Household]) -> None:
+def _list_stays(situation: Situation, stays: Sequence[Stay]) -> None:
     if not stays:
         return
     home = _find_home(situation)
@@ -94,7 +94,7 @@ def _find_home(situation: Situation) -> Situation:
     return newest or situation
 
 
-def _follow_correction(case: Case, stay: Household) -> None:
+def _follow_correction(case: Case, stay: Stay) -> None:
     draft = _build_case(case.situation, stay)
     _keep_borrowed(case, draft)
     is_renamed = (case.name, case.phones, case.address) != (draft.name, draft.phones, draft.address)
@@ -116,13 +116,13 @@ def _keep_borrowed(case: Case, draft: Case) -> None:
     draft.phones = "\n".join(dict.fromkeys(numbers))
 
 
-def _build_case(situation: Situation, stay: Household) -> Case:
+def _build_case(situation: Situation, stay: Stay) -> Case:
     identity = listing.describe(situation, stay.name, [stay.phone], stay.location, "")
     territory = new_cases.find_commune(situation, stay.location)
     return Case(key=f"stay:{stay.form_key}", kind=CaseKind.HOUSEHOLD, territory=territory, size=stay.size, **identity)
 
 
-def _build_stay_update(case: Case, stay: Household, *, is_first: bool) -> StatusUpdate:
+def _build_stay_update(case: Case, stay: Stay, *, is_first: bool) -> StatusUpdate:
     update = StatusUpdate(case=case, source=StatusSource.SHELTER)
     if stay.left_at is None:
         update.status = CaseStatus.ARRIVED
@@ -149,7 +149,7 @@ def pass_occupants_to_new_room(*, created: bool, raw: bool = False, **kwargs: An
 
 def pass_on_occupants() -> int:
     """Put those who are still in a shelter when their crisis has closed on the newest open list. Return how many."""
-    stays = Household.objects.filter(Q(case=None) | Q(case__situation__closed_at__isnull=False), left_at=None)
+    stays = Stay.objects.filter(Q(case=None) | Q(case__situation__closed_at__isnull=False), left_at=None)
     by_crisis = defaultdict(list)
     for stay in stays.exclude(name="").select_related("case__situation", "shelter__room__situation"):
         by_crisis[stay.case.situation if stay.case else stay.shelter.room.situation].append(stay)
@@ -157,7 +157,7 @@ def pass_on_occupants() -> int:
 
 
 @transaction.atomic
-def _pass_on(situation: Situation, stays: list[Household]) -> int:
+def _pass_on(situation: Situation, stays: list[Stay]) -> int:
     """Their links go with them, so that the new crisis does not look for a registered person who is in a shelter."""
     home = _find_home(situation)
     if home.is_closed:
@@ -170,11 +170,11 @@ def _pass_on(situation: Situation, stays: list[Household]) -> int:
 
 def check_out(*, case: Case, user: User | None, **kwargs: Any) -> None:
     """Somebody who is back home is no longer in their shelter."""
-    for stay in Household.objects.filter(queries.match_group(case, "case__"), left_at=None):
+    for stay in Stay.objects.filter(queries.match_group(case, "case__"), left_at=None):
         register.set_presence(household=stay, user=user, is_present=False)
 
 
 def match_sheltered() -> Q:
     """Match the cases that are still in a real shelter, however long ago their crisis closed."""
-    present = Household.objects.filter(left_at=None, case__isnull=False, shelter__fiche__isnull=False)
+    present = Stay.objects.filter(left_at=None, case__isnull=False, shelter__fiche__isnull=False)
     return Q(pk__in=present.values("case")) | Q(pk__in=present.values_list(Coalesce("case__merged_into", "case")))

@@ -19,7 +19,7 @@ from boucle.during.cases.engine import arrivals
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import events, rules
-from boucle.during.crisis.models import Household, Shelter
+from boucle.during.crisis.models import Shelter, Stay
 from boucle.during.crisis.shelters import queries
 from boucle.during.crisis.shelters.actions import register
 from boucle.foundation.accounts.models import User
@@ -27,7 +27,7 @@ from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
-def apply_pick(*, household: Household, user: User | None, pick: picks.Pick, **kwargs: Any) -> None:
+def apply_pick(*, household: Stay, user: User | None, pick: picks.Pick, **kwargs: Any) -> None:
     """Link a new arrival to the case picked at the desk. One that the desk is not offered is ignored."""
     row = Case.objects.get(stays=household)
     picks.drop_answered_questions(row, pick)
@@ -39,7 +39,7 @@ def apply_pick(*, household: Household, user: User | None, pick: picks.Pick, **k
 
 
 @transaction.atomic
-def answer_question(*, household: Household, user: User | None, pick: picks.Pick, is_same: bool) -> None:
+def answer_question(*, household: Stay, user: User | None, pick: picks.Pick, is_same: bool) -> None:
     """Say whether a household is the lookalike that its case asks about. `pick` is the one that the page showed."""
     locked = register.lock_household(household)
     row = locked.case
@@ -54,7 +54,7 @@ def answer_question(*, household: Household, user: User | None, pick: picks.Pick
 
 
 @transaction.atomic
-def undo_link(*, household: Household, user: User | None) -> None:
+def undo_link(*, household: Stay, user: User | None) -> None:
     """The arrival leaves the case's history with its row, which gives the case back its former status."""
     locked = register.lock_household(household)
     if locked.case and locked.case.merged_into:
@@ -62,7 +62,7 @@ def undo_link(*, household: Household, user: User | None) -> None:
         register.log(locked.shelter, site_gettext("Two similar entries are different households."), user)
 
 
-def _find_offered(household: Household, user: User | None, case_id: int | None) -> Case | None:
+def _find_offered(household: Stay, user: User | None, case_id: int | None) -> Case | None:
     if case_id is None:
         return None
     room = household.shelter.room
@@ -74,22 +74,22 @@ def _find_offered(household: Household, user: User | None, case_id: int | None) 
     return offered.filter(pk=case_id, pk__in=linkable).exclude(stays=household).first()
 
 
-def _settle(household: Household, case: Case, user: User | None, seen_at: datetime | None) -> None:
+def _settle(household: Stay, case: Case, user: User | None, seen_at: datetime | None) -> None:
     """End the emergency that the desk was shown, if the whole household is there."""
     present = sum(stay.size for stay in _list_stays(case) if stay.left_at is None)
     is_whole = case.kind != CaseKind.SITE and present >= case.headcount
-    stay = Household.objects.select_related("case", "shelter").get(pk=household.pk)
+    stay = Stay.objects.select_related("case", "shelter").get(pk=household.pk)
     was_shown = case.status in engine.ENDED_BY_ARRIVAL and seen_at == case.status_at
     if is_whole and was_shown and stay.case and stay.left_at is None:
         arrival = reports.Report(
             source=StatusSource.SHELTER, status=CaseStatus.ARRIVED, place=stay.shelter.name, seen_at=seen_at, user=user
         )
         reports.record(case=stay.case, report=arrival)
-    events.stays_changed.send(Household, situation=stay.shelter.room.situation, stays=[stay], user=user)
+    events.stays_changed.send(Stay, situation=stay.shelter.room.situation, stays=[stay], user=user)
 
 
-def _list_stays(case: Case) -> list[Household]:
-    stays = Household.objects.filter(cases_queries.match_group(case, "case__"), is_superseded=False)
+def _list_stays(case: Case) -> list[Stay]:
+    stays = Stay.objects.filter(cases_queries.match_group(case, "case__"), is_superseded=False)
     return list(stays.order_by("arrived_at", "pk"))
 
 
@@ -107,9 +107,7 @@ def merge_stays_made_apart(*, stay_ids: Collection[int], since: datetime) -> Non
         status.refresh([case.pk])
 
 
-def _replace_repeats(
-    earlier: list[Household], added: list[Household], kept: Case, merged: Case, *, is_part: bool
-) -> None:
+def _replace_repeats(earlier: list[Stay], added: list[Stay], kept: Case, merged: Case, *, is_part: bool) -> None:
     for stay in added if earlier else ():
         new = _describe(stay)
         known = list(map(_describe, earlier))
@@ -122,7 +120,7 @@ def _replace_repeats(
         _replace(stay, replaced)
 
 
-def _describe(stay: Household) -> arrivals.Arrival:
+def _describe(stay: Stay) -> arrivals.Arrival:
     return arrivals.Arrival(stay.pk, stay.name, stay.size)
 
 
@@ -135,7 +133,7 @@ def _count_expected(kept: Case, merged: Case) -> int:
     return max([registered, *announced, *(row.size for row in entries)])
 
 
-def _replace(stay: Household, repeated: list[Household]) -> None:
+def _replace(stay: Stay, repeated: list[Stay]) -> None:
     """A current stay replaces a past one, even if that one was entered later, from paper. Then the later wins."""
     if not repeated:
         return
@@ -155,7 +153,7 @@ def _replace(stay: Household, repeated: list[Household]) -> None:
 
 def restore_stays(*, case_ids: Collection[int], **kwargs: Any) -> None:
     """Put back in the register the lines that a link, now undone, had replaced."""
-    concerned = Household.objects.filter(Q(case__in=case_ids) | Q(replaced_by__case__in=case_ids))
+    concerned = Stay.objects.filter(Q(case__in=case_ids) | Q(replaced_by__case__in=case_ids))
     for stay in concerned.select_related("case", "replaced_by__case"):
         kept = stay.replaced_by
         if not (kept and kept.case and stay.case) or kept.case.root_id == stay.case.root_id:
@@ -170,7 +168,7 @@ def restore_stays(*, case_ids: Collection[int], **kwargs: Any) -> None:
         register.recount(shelter, site_gettext("Register corrected."), None)
 
 
-def _lock_shelters(stays: list[Household]) -> list[Shelter]:
+def _lock_shelters(stays: list[Stay]) -> list[Shelter]:
     """Lock the rooms in a fixed order, to avoid deadlocks."""
     shelters = Shelter.objects.filter(pk__in=[stay.shelter_id for stay in stays]).order_by("room", "pk")
     return [register.lock_shelter(shelter) for shelter in shelters]

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.entries import presets
 from boucle.before.town.models import Refuge
 from boucle.during.crisis import actions, events, rules
-from boucle.during.crisis.models import Household, ResourceRequest, Room, Shelter
+from boucle.during.crisis.models import ResourceRequest, Room, Shelter, Stay
 from boucle.during.crisis.neighbour_sites import offers
 from boucle.during.crisis.neighbour_sites.actions import loans, steps
 from boucle.during.crisis.queries import is_exercise
@@ -272,8 +272,8 @@ def _close(shelter: Shelter, user: User, departing: int, destination: Shelter | 
             raise NotAllowedError(_("The register still lists people here: say where they went."))
         present.update(left_at=clock.now())
         sentences.append(site_gettext("People who left: %(count)d.") % {"count": departing})
-    stays = Household.objects.filter(pk__in=moved).select_related("shelter")
-    events.stays_changed.send(Household, situation=locked.room.situation, stays=list(stays), user=user)
+    stays = Stay.objects.filter(pk__in=moved).select_related("shelter")
+    events.stays_changed.send(Stay, situation=locked.room.situation, stays=list(stays), user=user)
     events.shelter_closed.send(Shelter, shelter=locked, user=user)
     is_returned = locked.is_lent and locked.closed_at is None
     locked.closed_at = locked.closed_at or clock.now()

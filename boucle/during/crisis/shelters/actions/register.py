@@ -19,7 +19,7 @@ from boucle.during.cases.rules import NAME_RETENTION
 from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import Channel, Direction, Origin
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Household, Message, RegisterAccess, Shelter
+from boucle.during.crisis.models import Message, RegisterAccess, Shelter, Stay
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import queries
 from boucle.during.crisis.shelters.actions import publication
@@ -114,17 +114,17 @@ def check_in(
     saved = []
     for number, draft in enumerate(drafts):
         key = form_keys.derive(form_key, shelter.pk, number, draft)
-        if form_keys.find_replay(Household, key):
+        if form_keys.find_replay(Stay, key):
             continue
-        household = Household(shelter=locked, arrived_at=now, left_at=now if has_left else None, form_key=key)
+        household = Stay(shelter=locked, arrived_at=now, left_at=now if has_left else None, form_key=key)
         _copy_draft_fields(household, draft)
         household.save()
         _report_danger(household, draft, user)
         saved.append(household)
     if count := sum(household.size for household in saved):
-        events.stays_changed.send(Household, situation=locked.room.situation, stays=saved, user=user)
+        events.stays_changed.send(Stay, situation=locked.room.situation, stays=saved, user=user)
         if pick is not None:
-            events.case_picked.send(Household, household=saved[0], user=user, pick=pick)
+            events.case_picked.send(Stay, household=saved[0], user=user, pick=pick)
             locked.refresh_from_db(fields=["occupancy", "peak"])
         recount(locked, _describe_movement(count, is_arrival=True), user)
     return locked
@@ -138,7 +138,7 @@ def _describe_movement(count: int, *, is_arrival: bool) -> str:
     return ngettext("%(count)d departure,", "%(count)d departures,", count) % {"count": count}
 
 
-def _copy_draft_fields(household: Household, draft: HouseholdDraft) -> None:
+def _copy_draft_fields(household: Stay, draft: HouseholdDraft) -> None:
     if draft.needs != household.needs:
         household.needs_met_at = None
     household.name, household.name_key, household.size = draft.name, build_name_key(draft.name), draft.size
@@ -149,7 +149,7 @@ def _copy_draft_fields(household: Household, draft: HouseholdDraft) -> None:
     household.left_behind = draft.left_behind
 
 
-def _report_danger(household: Household, draft: HouseholdDraft, user: User | None) -> None:
+def _report_danger(household: Stay, draft: HouseholdDraft, user: User | None) -> None:
     if draft.may_be_in_danger:
         _send_emergency(household.shelter, draft, uuid5(household.form_key, draft.needs), user)
 
@@ -189,7 +189,7 @@ def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID, user: Us
     ingest.ingest_messages(room=shelter.room, drafts=[message])
 
 
-def lock_household(household: Household) -> Household:
+def lock_household(household: Stay) -> Stay:
     shelter = lock_shelter(household.shelter)
     locked = shelter.households.filter(pk=household.pk, is_superseded=False).exclude(name="").first()
     if locked is None:
@@ -198,29 +198,29 @@ def lock_household(household: Household) -> Household:
 
 
 @transaction.atomic
-def update_household(*, household: Household, user: User | None, draft: HouseholdDraft) -> None:
+def update_household(*, household: Stay, user: User | None, draft: HouseholdDraft) -> None:
     locked = lock_household(household)
     if draft.is_urgent or draft.needs != locked.needs:
         _report_danger(locked, draft, user)
     _copy_draft_fields(locked, draft)
     locked.save()
-    events.stays_changed.send(Household, situation=locked.shelter.room.situation, stays=[locked], user=user)
+    events.stays_changed.send(Stay, situation=locked.shelter.room.situation, stays=[locked], user=user)
     recount(locked.shelter, site_gettext("Register corrected."), user)
 
 
 @transaction.atomic
-def set_presence(*, household: Household, user: User | None, is_present: bool) -> None:
+def set_presence(*, household: Stay, user: User | None, is_present: bool) -> None:
     """Check a household out, or back in."""
     locked = lock_household(household)
     if (locked.left_at is None) != is_present:
         locked.left_at = None if is_present else max(clock.acted_at(), locked.arrived_at)
         locked.save(update_fields=["left_at"])
-        events.stays_changed.send(Household, situation=locked.shelter.room.situation, stays=[locked], user=user)
+        events.stays_changed.send(Stay, situation=locked.shelter.room.situation, stays=[locked], user=user)
         recount(locked.shelter, _describe_movement(locked.size, is_arrival=is_present), user)
 
 
 @transaction.atomic
-def mark_needs_met(*, household: Household, user: User | None) -> None:
+def mark_needs_met(*, household: Stay, user: User | None) -> None:
     locked = lock_household(household)
     if locked.needs_met_at is None:
         locked.needs_met_at = clock.now()
@@ -231,7 +231,7 @@ def mark_needs_met(*, household: Household, user: User | None) -> None:
             _end_signal(locked, user)
 
 
-def _end_signal(household: Household, user: User) -> None:
+def _end_signal(household: Stay, user: User) -> None:
     """End the signal (the reported emergency) that was created from the household's note.
 
     Do nothing if the signal has other messages or an open task.
@@ -244,7 +244,7 @@ def _end_signal(household: Household, user: User) -> None:
         triage.end_signal(signal=signal, user=user, outcome=site_gettext("The needs of a household are met."))
 
 
-def log_access(*, households: Sequence[Household], user: User | None, is_search: bool = False) -> None:
+def log_access(*, households: Sequence[Stay], user: User | None, is_search: bool = False) -> None:
     counts = Counter(household.shelter_id for household in households)
     shown = [{"shelter_id": pk, "count": count} for pk, count in counts.items()]
     access_log.record(RegisterAccess, shown, user=user, is_by_link=user is None, is_search=is_search)

@@ -17,7 +17,7 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
 from boucle.during.crisis.forms import PickForm
-from boucle.during.crisis.models import Household, Shelter
+from boucle.during.crisis.models import Shelter, Stay
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import exports, queries, rules, vulnerable
 from boucle.during.crisis.shelters.actions import identity, register
@@ -193,7 +193,7 @@ def _list_registered_people(shelter: Shelter, user: User | None) -> list[Registe
 
 
 def _save_household(
-    request: HttpRequest, shelter: Shelter, edited: Household | None, user: User | None, form: HouseholdForm
+    request: HttpRequest, shelter: Shelter, edited: Stay | None, user: User | None, form: HouseholdForm
 ) -> None:
     draft = form.build_draft()
     if edited is None:
@@ -225,7 +225,7 @@ def _flash_danger(request: HttpRequest) -> None:
     messages.warning(request, _("The note went to the crisis team as urgent. If a life is in danger, call 112 now."))
 
 
-def _run_household_command(request: HttpRequest, household: Household | None, user: User | None) -> None:
+def _run_household_command(request: HttpRequest, household: Stay | None, user: User | None) -> None:
     target: dict[str, Any] = {"household": household, "user": user}
     shown = PickForm(request.POST)
     shown.full_clean()

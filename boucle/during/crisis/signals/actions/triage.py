@@ -12,7 +12,7 @@ from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import EMERGENCY_SERVICES, Direction, MessageCategory, Topic, Urgency
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
-from boucle.during.crisis.models import Household, Signal
+from boucle.during.crisis.models import Signal, Stay
 from boucle.during.crisis.signals import queries
 from boucle.during.crisis.signals.actions import attention, dispatch, membership
 from boucle.during.crisis.signals.locks import lock_signal
@@ -205,4 +205,4 @@ def _sync_shelter_needs(signal: Signal) -> None:
     The needs count as met when the signal ends, and as unmet again if the signal is reopened.
     """
     households = [each.pk for each in queries.list_signal_households(signal)]
-    Household.objects.filter(pk__in=households).update(needs_met_at=signal.ended_at)
+    Stay.objects.filter(pk__in=households).update(needs_met_at=signal.ended_at)

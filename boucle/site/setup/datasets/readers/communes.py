@@ -7,7 +7,7 @@ from typing import Any
 import shapely
 
 from boucle.before.town.findings.engine import Facts
-from boucle.before.town.models import Person, Stake
+from boucle.before.town.models import Role, Site
 from boucle.foundation.core import phones, text, tiles
 from boucle.foundation.core.columns import fit
 from boucle.foundation.files.cells import numbers, scalars
@@ -100,9 +100,9 @@ def build_facts(
     )
     head_count = numbers.parse_number(people, is_whole=True).value or 0
     facts = {
-        "name": fit(Stake, "name", name),
-        "address": fit(Stake, "address", address),
-        "phone": fit(Person, "public_phone", phones.format_for_display(next(dialable, ""), commune.country)),
+        "name": fit(Site, "name", name),
+        "address": fit(Site, "address", address),
+        "phone": fit(Role, "public_phone", phones.format_for_display(next(dialable, ""), commune.country)),
         "point": point if point and _is_plausible(commune, point) else None,
         "people": int(head_count) if 0 < head_count <= MAX_PEOPLE and not head_count % 1 else None,
     }
