@@ -161,7 +161,7 @@ def _report(night: Night, options: argparse.Namespace) -> None:
 def _evacuate_district(crew: Any, count: int) -> list[str]:
     """Load the town's addresses and its register, evacuate its first streets, and return the addresses."""
     from boucle.during.crisis.enums import ZoneKind
-    from boucle.during.crisis.zones import actions
+    from boucle.during.crisis.maps import actions
 
     houses = zones.list_houses()[:count]
     town = crew.room.situation.territory

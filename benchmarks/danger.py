@@ -13,7 +13,8 @@ from pathlib import Path
 import numpy as np
 from threadpoolctl import threadpool_limits
 
-from boucle.foundation.danger.engine import builtin, evaluation, semantic, training
+from benchmarks.training import danger
+from boucle.foundation.danger.engine import builtin, evaluation, semantic
 from boucle.foundation.danger.engine.encoder import Encoder
 
 LONG_TEXT_CHARACTERS = 20_000
@@ -24,18 +25,18 @@ def main() -> None:
     parser.add_argument("folder", type=Path, metavar="MODEL_FOLDER")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
-    corpus = training.load_corpus()
-    first = training.train_builtin(corpus)
+    corpus = danger.load_corpus()
+    first = danger.train_builtin(corpus)
     embeddings = _embed_passages(corpus, options.folder)
-    second = training.train_semantic(corpus, embeddings, first.held_out_scores)
+    second = danger.train_semantic(corpus, embeddings, first.held_out_scores)
     _print_quality(corpus, first.held_out_scores, second.held_out_scores)
     if options.write:
-        training.save_builtin(first, builtin.WEIGHTS)
-        training.save_semantic(second, embeddings, semantic.WEIGHTS)
+        danger.save_builtin(first, builtin.WEIGHTS)
+        danger.save_semantic(second, embeddings, semantic.WEIGHTS)
     _print_speed(corpus)
 
 
-def _embed_passages(corpus: training.Corpus, folder: Path) -> np.ndarray:
+def _embed_passages(corpus: danger.Corpus, folder: Path) -> np.ndarray:
     encoder = Encoder(folder)
     started = time.process_time()
     embeddings = np.array([encoder.embed(passage) for passage in corpus.passages])
@@ -43,7 +44,7 @@ def _embed_passages(corpus: training.Corpus, folder: Path) -> np.ndarray:
     return embeddings
 
 
-def _print_quality(corpus: training.Corpus, first: np.ndarray, second: np.ndarray) -> None:
+def _print_quality(corpus: danger.Corpus, first: np.ndarray, second: np.ndarray) -> None:
     print(f"{'recall, false alarms, AUC':<26}{'grave':>6}{'calm':>6}{'built-in':>21}{'model':>21}{'union':>21}")
     subsets = {name: corpus.files == name for name in np.unique(corpus.files)}
     for name, rows in {**subsets, "all": np.full(len(first), True)}.items():
@@ -55,7 +56,7 @@ def _print_quality(corpus: training.Corpus, first: np.ndarray, second: np.ndarra
         print(line)
 
 
-def _print_speed(corpus: training.Corpus) -> None:
+def _print_speed(corpus: danger.Corpus) -> None:
     cases = {
         "a passage": corpus.passages,
         f"{LONG_TEXT_CHARACTERS} characters": [". ".join(corpus.passages)[:LONG_TEXT_CHARACTERS]],

@@ -120,7 +120,7 @@ def _time(request: Callable[[], Any]) -> float:
 def form_teams(crisis: Any, user: Any) -> list[str]:
     """Share the streets between the teams, and return the URLs of some doors, each team's in turn."""
     from boucle.during.cases import queries
-    from boucle.during.crisis.team.actions import teams
+    from boucle.during.crisis.teams.actions import teams
 
     streets = [each["street"] for each in queries.list_streets(crisis.situation)]
     urls = []

@@ -21,8 +21,9 @@ from sklearn.multiclass import OneVsRestClassifier
 from sklearn.pipeline import Pipeline, make_pipeline
 
 from benchmarks import figures, ground
-from boucle.during.crisis.classification.engine import linear_model, samples, training, vectorizer
-from boucle.during.crisis.classification.engine.samples import Sample
+from benchmarks.training import messages, samples
+from benchmarks.training.samples import Sample
+from boucle.during.crisis.signals.engine import linear_model, vectorizer
 
 DATA_DIR = vectorizer.LEXICON_PATH.parent
 FRENCH_TEST_SET = Path(__file__).parents[1] / "tests" / "during" / "crisis" / "data" / "messages-fr.csv"
@@ -36,7 +37,7 @@ def main() -> None:
     evaluated, others = load_samples(find_folder())
     ours, baseline = _cross_validate(evaluated, others)
     truth, is_sent = _build_label_matrix(evaluated, list(MIN_F1)), np.array([sample.is_direct for sample in evaluated])
-    weights = training.train([*evaluated, *others], samples.CLASSES)
+    weights = messages.train([*evaluated, *others], samples.CLASSES)
     quality = {
         "sent": _score_predictions(list(MIN_F1), truth[is_sent], ours[is_sent]),
         "all": _score_predictions(list(MIN_F1), truth, ours),
@@ -78,7 +79,7 @@ def _cross_validate(evaluated: list[Sample], others: list[Sample]) -> tuple[np.n
     for fold in range(FOLDS):
         train_set = [evaluated[index] for index in np.flatnonzero(folds != fold)]
         test_texts = [evaluated[index].text for index in np.flatnonzero(folds == fold)]
-        ours[folds == fold] = training.train([*train_set, *others], list(MIN_F1)).predict(test_texts) > 0.5
+        ours[folds == fold] = messages.train([*train_set, *others], list(MIN_F1)).predict(test_texts) > 0.5
         baseline[folds == fold] = train_baseline(train_set).predict(test_texts)
     return ours, baseline
 

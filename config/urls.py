@@ -5,7 +5,7 @@ from django.urls import include, path
 from boucle.after.lessons.debrief import urls as debrief_urls
 from boucle.commons.moderation import urls as moderation_urls
 from boucle.during.crisis import urls as crisis_urls
-from boucle.during.crisis.closure import urls as closure_urls
+from boucle.during.crisis.workspace import urls
 
 urlpatterns = [
     # Routes are tried in order, so those of a rush come first.
@@ -25,7 +25,7 @@ urlpatterns = [
     path("", include("boucle.commons.search.urls")),
     path("", include("boucle.commons.maps.urls")),
     # Closing a situation needs `crisis`, which `moderation` cannot import. The route stays in the moderation namespace.
-    path("", include(([*moderation_urls.urlpatterns, *closure_urls.urlpatterns], moderation_urls.app_name))),
+    path("", include(([*moderation_urls.urlpatterns, *urls.urlpatterns], moderation_urls.app_name))),
     path("", include("boucle.commons.opendata.urls")),
     path("", include("boucle.before.town.urls")),
     path("", include("boucle.before.plans.urls")),

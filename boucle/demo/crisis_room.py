@@ -10,9 +10,9 @@ from boucle.before.plans.activation.actions import activations, injects, scenari
 from boucle.before.plans.models import Activation, Measure, Plan
 from boucle.demo import seed
 from boucle.during.crisis import actions as crisis_actions
+from boucle.during.crisis.alerts.subscribers.actions import subscriptions
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.shelters.actions import opening, register
-from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids

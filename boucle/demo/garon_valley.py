@@ -19,7 +19,7 @@ from boucle.during.crisis.models import Room
 from boucle.during.crisis.neighbour_sites.actions import loans, steps
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.shelters.actions import opening, register
-from boucle.during.crisis.workspace import actions as workspace_actions
+from boucle.during.crisis.workspace.actions import start
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
@@ -80,14 +80,14 @@ def seed_flood() -> None:
 
 
 def _start_crisis(place: Territory, user: User, communes: list[Territory]) -> Room:
-    draft = workspace_actions.CrisisDraft(
+    draft = start.CrisisDraft(
         "Crue du Garon", Nature.REAL, ids.uuid7(), template=Template.objects.get(slug="inondation"), communes=communes
     )
     try:
-        situation = workspace_actions.start_crisis(territory=place, user=user, draft=draft)
-    except workspace_actions.SameCrisisError as same:  # the group may enter the room of a village that shows its names
+        situation = start.start_crisis(territory=place, user=user, draft=draft)
+    except start.SameCrisisError as same:  # the group may enter the room of a village that shows its names
         distinct = replace(draft, distinct_from=same.situation.pk)
-        situation = workspace_actions.start_crisis(territory=place, user=user, draft=distinct)
+        situation = start.start_crisis(territory=place, user=user, draft=distinct)
     return crisis_actions.get_or_create_room(situation)
 
 

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from boucle.during.crisis.subscribers.actions import subscriptions
+from boucle.during.crisis.alerts.subscribers.actions import subscriptions
 from boucle.during.mutual_aid.circles import actions as circles_actions
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.core import phones

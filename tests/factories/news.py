@@ -4,9 +4,9 @@ from uuid import uuid4
 
 from boucle.during.cases.actions.picks import Pick
 from boucle.during.crisis.enums import Origin
-from boucle.during.crisis.news.actions.intake import take_answers
-from boucle.during.crisis.news.actions.staff import StaffDesk
-from boucle.during.crisis.news.answers import Answers, What
+from boucle.during.crisis.people.actions.intake import take_answers
+from boucle.during.crisis.people.actions.staff_news import StaffDesk
+from boucle.during.crisis.people.answers import Answers, What
 from boucle.foundation.territories.addresses.reader import read_address
 
 

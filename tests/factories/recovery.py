@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 from uuid import uuid4
 
 from boucle.after.recovery.actions import declarations, recoveries
-from boucle.during.crisis.closure.actions.situation import close_situation
+from boucle.during.crisis.workspace.actions.closure import close_situation
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.enums import Nature
 from tests.html_forms import read_form

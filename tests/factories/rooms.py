@@ -6,10 +6,9 @@ from boucle.during.crisis import actions
 from boucle.during.crisis.enums import Origin, VerificationLevel
 from boucle.during.crisis.models import Message, Room, Signal
 from boucle.during.crisis.open_items import worklist
-from boucle.during.crisis.signals.actions import ingest
+from boucle.during.crisis.signals.actions import ingest, verification
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
-from boucle.during.crisis.verification import actions as verification_actions
-from boucle.during.crisis.verification.actions import Evidence
+from boucle.during.crisis.signals.actions.verification import Evidence
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories import actions as territories_actions
@@ -67,7 +66,7 @@ def confirmed(territory: Territory) -> Signal:
     made = signal(actions.get_or_create_room(contributions.situation(territory)), "Pas d’eau", "Le robinet est à sec")
     evidence = Evidence(list(made.messages.values_list("pk", flat=True)))
     decider = contributions.default_decider(territory)
-    return verification_actions.confirm_signal(signal=made, user=decider, evidence=evidence)
+    return verification.confirm_signal(signal=made, user=decider, evidence=evidence)
 
 
 def list_waiting_signals(room: Room) -> list[Signal]:

@@ -24,6 +24,7 @@ from boucle.demo import liege_basin
 from boucle.demo.villeurbanne import context as villeurbanne
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.alerts.actions import publication
+from boucle.during.crisis.alerts.subscribers.actions import dispatch, subscriptions
 from boucle.during.crisis.enums import AlertChannel, FirstHand
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.open_items.actions import escalation
@@ -31,9 +32,8 @@ from boucle.during.crisis.reports import engine as reports_engine
 from boucle.during.crisis.reports.actions import drafts, readers, signatures
 from boucle.during.crisis.reports.actions import emails as reports_emails
 from boucle.during.crisis.signals import routing
+from boucle.during.crisis.signals.actions import verification
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
-from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
-from boucle.during.crisis.verification import actions as verification_actions
 from boucle.during.initiatives.actions import proposals, visitors
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
@@ -179,10 +179,8 @@ def queue_observation_emails(territory: Territory, coordinator: User) -> None:
     signal = made.contribution.messages.get().signal
     with clock.freeze(clock.now() + timedelta(hours=1)):
         escalation.escalate_items()
-    evidence = verification_actions.Evidence(first_hand=FirstHand.TEAM, note="patrouille 2")
-    verification_actions.confirm_signal(
-        signal=signal, user=coordinator, evidence=evidence, answer="La rue rouvre demain."
-    )
+    evidence = verification.Evidence(first_hand=FirstHand.TEAM, note="patrouille 2")
+    verification.confirm_signal(signal=signal, user=coordinator, evidence=evidence, answer="La rue rouvre demain.")
 
 
 def queue_fiche_emails(town: Territory, by: rules.Principal) -> None:

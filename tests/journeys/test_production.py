@@ -14,8 +14,8 @@ from django.db import connection
 from benchmarks.bad_week_mail import MailServer
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.actions import publication
+from boucle.during.crisis.alerts.subscribers.actions import subscriptions
 from boucle.during.crisis.enums import AlertChannel
-from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.foundation.server import deployment
 from boucle.foundation.territories.models import Territory
 from tests import proxies

@@ -13,7 +13,7 @@ from boucle.before.plans.models import Section
 from boucle.before.town.enums import Content
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.team.actions import members
+from boucle.during.crisis.teams.actions import members
 from boucle.foundation.accounts.enums import Access
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.actions import ContactDetails

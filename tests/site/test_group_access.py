@@ -21,10 +21,10 @@ from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.enums import AlertChannel, ZoneKind
 from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.people.actions import new_cases, rounds
 from boucle.during.crisis.shelters.actions import register
-from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.accounts import actions, rules
@@ -115,8 +115,8 @@ def open_elsewhere(town, place):
     """Give another territory its own coordinator, plan, crisis and order. Return them as a town to walk."""
     lead = accounts.coordinator(place)
     room = crisis_actions.get_or_create_room(situations.situation(place, by=lead))
-    draft = zones_actions.ZoneDraft(uuid4(), ZoneKind.EVACUATED, STREET, streets=[STREET])
-    zones_actions.create_zone(room=room, user=lead, draft=draft, is_public=False)
+    draft = maps_actions.ZoneDraft(uuid4(), ZoneKind.EVACUATED, STREET, streets=[STREET])
+    maps_actions.create_zone(room=room, user=lead, draft=draft, is_public=False)
     plan = plans.plan(place, user=lead)
     values = {"slug": place.slug, "plans/slug": plan.slug, "name": room.situation.slug, "room/number": room.pk}
     return replace(town, place=place, mayor=lead, room=room, values=town.values | values)

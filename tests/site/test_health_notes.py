@@ -11,11 +11,11 @@ from pypdf import PdfReader
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import EntryKind, Priority
+from boucle.during.crisis.group import actions as group_actions
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Message, Shelter, Signal, SituationReport, Transfer
 from boucle.during.crisis.shelters.actions import register as shelters_register
 from boucle.during.crisis.signals.actions import triage
-from boucle.during.crisis.transfers import actions as transfers_actions
 from boucle.during.mutual_aid.actions import flag_need_as_urgent
 from boucle.during.mutual_aid.models import Callee, Campaign, Match, Need, Note, SmsReply
 from boucle.foundation.accounts import actions as accounts_actions
@@ -91,7 +91,7 @@ def plant_signals(crew, mayor):
     entries.create_entry(room=room, draft=typed, user=crew.mayor)
     entries.create_entry(room=room, draft=entries.EntryDraft("Pont fermé"), user=crew.mayor)
     other = rooms.crew(place=territories_actions.open_territory(territory=contributions.commune("Oullins")))
-    transfers_actions.pass_on(item=rooms.signal(other.room, "zzqtransfer"), to=room.situation, user=other.mayor)
+    group_actions.pass_on(item=rooms.signal(other.room, "zzqtransfer"), to=room.situation, user=other.mayor)
 
 
 def plant_requests(place):

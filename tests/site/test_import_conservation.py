@@ -9,8 +9,8 @@ from boucle.before.dominos.files import actions as dominos_actions
 from boucle.before.dominos.files import parser as dominos_parser
 from boucle.before.plans.entries import types
 from boucle.before.town.enums import Content
+from boucle.during.crisis.alerts.subscribers.actions import importer
 from boucle.during.crisis.models import AlertSubscriber
-from boucle.during.crisis.subscribers.actions import importer as subscribers_importer
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register import parser as register_parser
@@ -69,7 +69,7 @@ def import_register(text):
 def import_subscribers(text):
     place, file = mutual_aid.place(), io.BytesIO(text.encode())
     user = accounts.coordinator(place)
-    report = import_pages.import_as_guessed(subscribers_importer.SubscriberImporter(place, user), file)
+    report = import_pages.import_as_guessed(importer.SubscriberImporter(place, user), file)
     return dump(AlertSubscriber.objects), import_pages.list_warnings(report)
 
 

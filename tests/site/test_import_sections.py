@@ -4,8 +4,8 @@ import io
 
 import pytest
 
+from boucle.during.crisis.alerts.subscribers.actions import importer
 from boucle.during.crisis.models import AlertSubscriber
-from boucle.during.crisis.subscribers.actions import importer
 from boucle.during.mutual_aid.register import parser
 from boucle.during.mutual_aid.register.refusals import drop_refusals
 from boucle.foundation import files

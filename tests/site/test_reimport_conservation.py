@@ -14,8 +14,8 @@ from boucle.before.plans.entries import types
 from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.town.enums import Content
 from boucle.before.town.importing import importer
+from boucle.during.crisis.alerts.subscribers.actions import importer as importer_actions
 from boucle.during.crisis.models import AlertSubscriber
-from boucle.during.crisis.subscribers.actions import importer as subscribers_importer
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register import parser as register_parser
@@ -70,7 +70,7 @@ def subscribers():
     user = accounts.coordinator(place := mutual_aid.place())
 
     def run(file):
-        report = import_pages.import_as_guessed(subscribers_importer.SubscriberImporter(place, user), file)
+        report = import_pages.import_as_guessed(importer_actions.SubscriberImporter(place, user), file)
         return AlertSubscriber.objects.values("language", "remarks", "other_numbers"), import_pages.list_warnings(
             report
         )

@@ -11,10 +11,10 @@ from lxml import html
 from playwright.sync_api import expect
 
 from boucle.during.cases.models import Case
+from boucle.during.crisis.alerts.subscribers.queries import build_manage_path
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import AlertSubscriber, Team
-from boucle.during.crisis.subscribers.queries import build_manage_path
-from boucle.during.crisis.team.actions import teams
+from boucle.during.crisis.teams.actions import teams
 from boucle.during.mutual_aid.policy.actions import set_help_phone
 from boucle.foundation.accounts.enums import Access
 from boucle.foundation.core import clock, formatting

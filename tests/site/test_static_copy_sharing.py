@@ -6,7 +6,7 @@ import pytest
 from django.apps import apps
 
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.zones import actions as zones_actions
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.mutual_aid.models import HelpRules
 from boucle.foundation.core import stored_labels
 from boucle.foundation.territories import actions as territories_actions
@@ -85,8 +85,8 @@ def test_an_order_of_the_group_gives_its_own_pages_to_the_commune_that_it_touche
     addresses.load([("1", "", "Rue du Moulin", "69500", "69029", "Bron", 45.733, 4.913)])
     crew = rooms.crew(place=Territory.objects.get(pk=group.pk))
     assert list_own(group, "alerts/") == []
-    draft = zones_actions.ZoneDraft(uuid.uuid4(), ZoneKind.EVACUATED, "Moulin", ["Rue du Moulin"])
-    zones_actions.create_zone(room=crew.room, user=crew.mayor, draft=draft, is_public=False)
+    draft = maps_actions.ZoneDraft(uuid.uuid4(), ZoneKind.EVACUATED, "Moulin", ["Rue du Moulin"])
+    maps_actions.create_zone(room=crew.room, user=crew.mayor, draft=draft, is_public=False)
     assert (list_own(group, "list/"), list_own(group, "alerts/")) == (["bron"], ["bron", "oullins"])
 
 

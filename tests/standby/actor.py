@@ -21,21 +21,20 @@ from boucle.during.cases.queries import match_listed
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import Origin, ZoneKind
 from boucle.during.crisis.log.actions import annotations, entries
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import Message, Room, Shelter, Signal
-from boucle.during.crisis.news.actions import intake, staff
-from boucle.during.crisis.news.answers import Answers, What
-from boucle.during.crisis.people.actions import placing
+from boucle.during.crisis.people.actions import intake, placing, staff_news
+from boucle.during.crisis.people.answers import Answers, What
 from boucle.during.crisis.reports import engine, sections
 from boucle.during.crisis.reports.actions import drafts, signatures
-from boucle.during.crisis.resources import actions as resources
-from boucle.during.crisis.resources.queries import list_stocks
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.signals import routing
 from boucle.during.crisis.signals.actions import ingest, membership, triage
 from boucle.during.crisis.signals.reporting import actions as reporting
-from boucle.during.crisis.workspace import actions as workspace_actions
-from boucle.during.crisis.workspace.queries import find_same_crisis
-from boucle.during.crisis.zones import actions as zones
+from boucle.during.crisis.teams.actions import resources
+from boucle.during.crisis.teams.stocks import list_stocks
+from boucle.during.crisis.workspace.actions import start
+from boucle.during.crisis.workspace.queries.start import find_same_crisis
 from boucle.during.mutual_aid.calls import actions as calls
 from boucle.during.mutual_aid.enums import Outcome
 from boucle.during.mutual_aid.models import Callee, RegisteredPerson
@@ -170,10 +169,8 @@ class Actor:
 
     def start_crisis(self, mark):
         same = find_same_crisis(self.place, Nature.REAL, None)
-        draft = workspace_actions.CrisisDraft(
-            mark.partition(" ")[0], Nature.REAL, uuid.uuid4(), distinct_from=same and same.pk
-        )
-        situation = workspace_actions.start_crisis(territory=self.place, user=self.user, draft=draft)
+        draft = start.CrisisDraft(mark.partition(" ")[0], Nature.REAL, uuid.uuid4(), distinct_from=same and same.pk)
+        situation = start.start_crisis(territory=self.place, user=self.user, draft=draft)
         yield "situations.Situation", {"pk": situation.pk, "form_key": draft.form_key, "activated_by": self.user.pk}
 
     def write_line(self, mark):
@@ -212,7 +209,7 @@ class Actor:
         home = self.pick_address()
         what = self.random.choice([What.DANGER, What.TRANSPORT, What.MISSING, What.SAFE])
         answers = Answers(key=uuid.uuid4(), place=self.place, what=what, location=home, name=mark, size=2)
-        intake.take_answers(answers=answers, desk=staff.StaffDesk(**self.common))
+        intake.take_answers(answers=answers, desk=staff_news.StaffDesk(**self.common))
         yield "cases.Case", {"name": mark, "address": home.words}
 
     def place_household(self, mark):
@@ -274,14 +271,14 @@ class Actor:
         yield "watch.Commitment", {"place": mark, "since": self.now}
 
     def close_road(self, mark):
-        zones.create_zone(
-            draft=zones.ZoneDraft(uuid.uuid4(), ZoneKind.ROAD, mark, [mark]), is_public=True, **self.common
+        maps_actions.create_zone(
+            draft=maps_actions.ZoneDraft(uuid.uuid4(), ZoneKind.ROAD, mark, [mark]), is_public=True, **self.common
         )
         yield "watch.Zone", {"title__contains": mark, "notice__contribution__published_at": self.now}
 
     def end_zone(self, mark):
         zone = self.pick(self.room.zones.filter(ended_at=None))
-        zones.end_zone(zone=zone, user=self.user)
+        maps_actions.end_zone(zone=zone, user=self.user)
         yield "watch.Zone", {"uid": zone.uid, "ended_at__isnull": False}
 
     def start_calls(self, mark):
@@ -299,8 +296,8 @@ class Actor:
         yield "cases.StatusUpdate", {"note": mark, "user": self.user.pk, "at": self.now}
 
     def evacuate(self, mark):
-        draft = zones.ZoneDraft(uuid.uuid4(), ZoneKind.EVACUATED, mark, [f"rue {mark}", "rue du Moulin"])
-        zones.create_zone(draft=draft, is_public=False, **self.common)
+        draft = maps_actions.ZoneDraft(uuid.uuid4(), ZoneKind.EVACUATED, mark, [f"rue {mark}", "rue du Moulin"])
+        maps_actions.create_zone(draft=draft, is_public=False, **self.common)
         yield "cases.Case", {"address": f"rue {mark}"}
 
     def report_status(self, mark):
@@ -352,7 +349,7 @@ class Actor:
         return []
 
     def end_order(self, mark):
-        zones.end_zone(zone=self.room.zones.get(hazard="flood"), user=self.user)
+        maps_actions.end_zone(zone=self.room.zones.get(hazard="flood"), user=self.user)
         return []
 
     def _approve_order(self, mark, streets, follows=None):

@@ -9,10 +9,10 @@ from django.db import transaction
 from boucle.during.cases.enums import CaseKind
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import AlertSubscriber, Room
 from boucle.during.crisis.orders.actions import roll
 from boucle.during.crisis.people.actions import new_cases, placing
-from boucle.during.crisis.zones import actions as zones
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.addresses import reader, refresh
 from boucle.standby.journals import changes
@@ -74,8 +74,8 @@ def place(case, address):
 
 
 def evacuate():
-    draft = zones.ZoneDraft(uuid4(), ZoneKind.EVACUATED, "Centre", ["Rue du Four", "Rue du Lavoir"])
-    zones.create_zone(room=Room.objects.get(), user=User.objects.get(name="Mayor"), draft=draft, is_public=False)
+    draft = maps_actions.ZoneDraft(uuid4(), ZoneKind.EVACUATED, "Centre", ["Rue du Four", "Rue du Lavoir"])
+    maps_actions.create_zone(room=Room.objects.get(), user=User.objects.get(name="Mayor"), draft=draft, is_public=False)
 
 
 def test_a_household_that_both_sides_placed_is_at_the_door_of_the_address_that_is_kept(subscriber):

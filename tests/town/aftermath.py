@@ -7,8 +7,8 @@ from lxml import html
 
 from boucle.after.recovery.actions import households
 from boucle.commons.search.indexing.actions import rebuild, update
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.people.actions import mentions, stays
-from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.personal_data.models import PendingErasure
 from boucle.foundation.sms.models import OutgoingSms

@@ -8,9 +8,9 @@ from django.test import Client
 from lxml import html
 
 from boucle.during.cases.models import Case
+from boucle.during.crisis.group import transfers
 from boucle.during.crisis.models import Signal, Transfer
 from boucle.during.crisis.open_items import ranking, worklist
-from boucle.during.crisis.transfers import queries as transfers_queries
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
@@ -26,7 +26,7 @@ def check_calls_reach_their_commune(town: Town, calls: list[Call]) -> None:
     for call in calls:
         items = find_items(call.word)
         assert items, f"{call.word} is lost."
-        holders = {transfers_queries.describe(item).territory for item in items}
+        holders = {transfers.describe(item).territory for item in items}
         if call.has_chosen_crisis:
             assert holders == {call.owner}, f"{call.word} was for the crisis of {call.owner}, and went to {holders}."
         if call.owner == town.group:
@@ -78,12 +78,12 @@ def _check_offered_everywhere(town: Town, call: Call, items: list) -> None:
     for place, situation in town.crises.items():
         if place != town.group and situation.pk in call.open_crises:
             is_offered = any(_select_transfers(item, place).exists() for item in items)
-            is_listed = any(transfers_queries.describe(item).situation == situation for item in items)
+            is_listed = any(transfers.describe(item).situation == situation for item in items)
             assert is_offered or is_listed, f"{call.word} has no commune, and {place} was not offered it."
 
 
 def _select_transfers(item, place: Territory):
-    return Transfer.objects.filter(transfers_queries.match_item(item), room__situation__territory=place)
+    return Transfer.objects.filter(transfers.match_item(item), room__situation__territory=place)
 
 
 def _list_open_urls(place: Territory) -> set[str]:
@@ -92,8 +92,8 @@ def _list_open_urls(place: Territory) -> set[str]:
 
 
 def _list_urls(item) -> list[str]:
-    offers = transfers_queries.select_waiting().filter(transfers_queries.match_item(item))
-    return [transfers_queries.describe(item).url, *(f"/room/{each.room_id}/transfers/{each.pk}/" for each in offers)]
+    offers = transfers.select_waiting().filter(transfers.match_item(item))
+    return [transfers.describe(item).url, *(f"/room/{each.room_id}/transfers/{each.pk}/" for each in offers)]
 
 
 def _list_words(page) -> list[str]:

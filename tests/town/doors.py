@@ -6,9 +6,9 @@ from django.urls import reverse
 from lxml import html
 
 from boucle.during.cases.models import Case
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.models import PublicAlert, Team
 from boucle.during.crisis.people.actions import mentions
-from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.foundation.sms.models import OutgoingSms
 from tests.factories import address_towns, addresses, spellings
 from tests.town import checks, staff, world

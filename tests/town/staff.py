@@ -3,9 +3,9 @@
 from django.urls import reverse
 
 from boucle.during.crisis.alerts import queries as alerts_queries
+from boucle.during.crisis.group import transfers
 from boucle.during.crisis.models import PublicAlert, Shelter, Transfer
-from boucle.during.crisis.transfers import queries as transfers_queries
-from boucle.during.crisis.workspace import actions as workspace_actions
+from boucle.during.crisis.workspace.actions import start
 from boucle.during.crisis.workspace.forms import StartForm
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import jobs
@@ -33,7 +33,7 @@ def set_up_flood(town: Town, place: Territory) -> None:
     form = StartForm({"nature": "real", "event": "inondation"}, territory=place, scenarios=[])
     assert form.is_valid(), form.errors
     secretary = User.objects.filter(scopes__territory=place).earliest("pk")
-    town.crises[place] = workspace_actions.start_crisis(territory=place, user=secretary, draft=form.build_draft())
+    town.crises[place] = start.start_crisis(territory=place, user=secretary, draft=form.build_draft())
     town.secretaries[place].cookies["csrftoken"] = "a" * 32  # which the form's page would have set
 
 
@@ -89,14 +89,14 @@ def close_crisis(town: Town, place: Territory) -> None:
 
 
 def pass_on(town: Town, holder: Territory, item, to: Territory):
-    town.note(f"{holder} passes {transfers_queries.describe(item).reference} to {to}.")
-    url = reverse("crisis:pass_on", args=[transfers_queries.get_kind(item), item.pk])
+    town.note(f"{holder} passes {transfers.describe(item).reference} to {to}.")
+    url = reverse("crisis:pass_on", args=[transfers.get_kind(item), item.pk])
     return town.secretaries[holder].submit(town.secretaries[holder].get(url), "to", to=town.crises[to].pk)
 
 
 def answer(town: Town, transfer: Transfer, outcome: str):
     place = transfer.room.situation.territory
-    town.note(f"{place} has {outcome} {transfers_queries.describe(transfer.item).reference}.")
+    town.note(f"{place} has {outcome} {transfers.describe(transfer.item).reference}.")
     return town.secretaries[place].press(f"/room/{transfer.room_id}/transfers/{transfer.pk}/", do=outcome)
 
 
@@ -127,7 +127,7 @@ def _list_choices(town: Town, place: Territory) -> list:
         choices += [lambda each=each: lift_alert(town, each)] * 2
     for each in room.shelters.filter(closed_at=None):
         choices += [lambda each=each: close_shelter(town, each)] * 2
-    for each in transfers_queries.select_waiting().filter(room=room):
+    for each in transfers.select_waiting().filter(room=room):
         choices += [lambda each=each: _sort_out(town, each)] * 3
     return choices
 
@@ -135,7 +135,7 @@ def _list_choices(town: Town, place: Territory) -> list:
 def _sort_out(town: Town, transfer: Transfer) -> None:
     """The secretary knows their own residents, and accepts only what is about one of them."""
     place = transfer.room.situation.territory
-    words = " ".join(transfers_queries.list_texts(transfer.item))
+    words = " ".join(transfers.list_texts(transfer.item))
     calls = [call for call in town.calls if call.word in words]
     is_ours = all(call.household.commune == place for call in calls)
     answer(town, transfer, "accepted" if is_ours else "declined")

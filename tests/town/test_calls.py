@@ -8,8 +8,8 @@ from django.urls import reverse
 
 from boucle.during.cases import queries, tally
 from boucle.during.cases.models import Case
-from boucle.during.crisis.news.answers import Answers
 from boucle.during.crisis.people.actions import mentions
+from boucle.during.crisis.people.answers import Answers
 from boucle.foundation.core import clock
 from tests.town import checks, doors, staff
 from tests.town.ledger import Ledger, Resident
@@ -137,6 +137,6 @@ def test_the_counts_of_people_equal_the_ledgers(front, now, seed):
 
 @pytest.mark.parametrize(("fault", "failure"), [({"size": 1}, "Boucle counts|at least"), ({"is_own": True}, "number")])
 def test_the_ledger_catches_a_guessed_count_and_a_caller_taken_for_the_victim(front, now, monkeypatch, fault, failure):
-    monkeypatch.setattr("boucle.during.crisis.news.forms.Answers", lambda **answers: Answers(**answers | fault))
+    monkeypatch.setattr("boucle.during.crisis.people.forms.news.Answers", lambda **answers: Answers(**answers | fault))
     with pytest.raises(AssertionError, match=failure):
         play(front, 1)

@@ -5,11 +5,11 @@ from uuid import uuid4
 import pytest
 
 from boucle.during.cases.models import Case
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
+from boucle.during.crisis.group import transfers
+from boucle.during.crisis.group.open_items import ANSWER_WITHIN
 from boucle.during.crisis.models import AlertSubscriber, LogEntry, Signal, Transfer
 from boucle.during.crisis.open_items.actions import escalation
-from boucle.during.crisis.subscribers.actions import dispatch
-from boucle.during.crisis.transfers import queries as transfers_queries
-from boucle.during.crisis.transfers.open_items import ANSWER_WITHIN
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import OutgoingEmail
@@ -33,11 +33,11 @@ def read_board(town, place) -> str:
 
 
 def list_holders(town) -> list[str]:
-    return [transfers_queries.describe(each).territory.name for each in checks.find_items(town.calls[-1].word)]
+    return [transfers.describe(each).territory.name for each in checks.find_items(town.calls[-1].word)]
 
 
 def list_offered() -> list[str]:
-    return sorted(each.room.situation.territory.name for each in transfers_queries.select_waiting())
+    return sorted(each.room.situation.territory.name for each in transfers.select_waiting())
 
 
 def test_a_crisis_is_named_after_its_commune(night):
@@ -139,14 +139,12 @@ def test_an_item_that_is_passed_on_stays_with_its_room_until_the_other_accepts(n
     assert "Vous en gardez la charge" in read_text(staff.pass_on(night, salinelles, item, lecques))
     assert list_holders(night) == ["Salinelles"]
     staff.answer(night, Transfer.objects.get(), "declined")
-    assert "Transfert refusé par Lecques" in read_text(
-        night.mayors[salinelles].get(transfers_queries.describe(item).url)
-    )
+    assert "Transfert refusé par Lecques" in read_text(night.mayors[salinelles].get(transfers.describe(item).url))
     staff.pass_on(night, salinelles, item, lecques)
     assert word in read_text(staff.answer(night, Transfer.objects.last(), "accepted"))
     assert list_holders(night) == ["Lecques"]
     [moved] = checks.find_items(word)
-    assert night.mayors[salinelles].get(transfers_queries.describe(moved).url).status_code == 403
+    assert night.mayors[salinelles].get(transfers.describe(moved).url).status_code == 403
     assert LogEntry.objects.filter(text__contains="pris en charge par Lecques").count() == 2
 
 
@@ -167,7 +165,7 @@ def test_a_transfer_that_nobody_answers_is_reminded_and_can_be_taken_back(night)
 def test_the_former_room_is_told_where_its_signal_went(night):
     lecques, salinelles, _villevieille = night.communes
     residents.report(night, night.households[25])
-    former = transfers_queries.describe(Signal.objects.get()).url
+    former = transfers.describe(Signal.objects.get()).url
     staff.pass_on(night, salinelles, Signal.objects.get(), lecques)
     staff.answer(night, Transfer.objects.get(), "accepted")
     assert "transféré à une autre cellule\xa0: Lecques" in night.mayors[salinelles].get(former).text
@@ -219,7 +217,7 @@ def test_a_room_that_opens_is_offered_what_its_group_took_in_for_it(town):
         residents.report(town, household, text=f"Toit effondré, {household.commune}", address=household.address)
         residents.ask_for_transport(town, household)
     staff.start_crisis(town, town.communes[0])
-    offered = [transfers_queries.describe(each.item).address for each in transfers_queries.select_waiting()]
+    offered = [transfers.describe(each.item).address for each in transfers.select_waiting()]
     assert offered == ["4 impasse des Vignes, Lecques"] * 2
 
 

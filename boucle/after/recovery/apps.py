@@ -18,7 +18,7 @@ class RecoveryConfig(AppConfig):
         from boucle.during.cases import events, registry
         from boucle.during.crisis.events import crises_merging
         from boucle.during.crisis.models import Decree, Zone
-        from boucle.during.crisis.team.queries import SURVEY_FINDERS
+        from boucle.during.crisis.teams.queries import SURVEY_FINDERS
         from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
         from boucle.foundation.open_items.registry import PROVIDERS
 

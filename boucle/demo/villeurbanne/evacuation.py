@@ -13,7 +13,7 @@ from boucle.during.crisis.orders.decrees import actions as decrees_actions
 from boucle.during.crisis.orders.decrees import queries as decrees_queries
 from boucle.during.crisis.orders.decrees import wording
 from boucle.during.crisis.people.actions import calls, new_cases
-from boucle.during.crisis.team.actions import teams
+from boucle.during.crisis.teams.actions import teams
 from boucle.during.mutual_aid.register.actions import import_people
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.accounts.models import User

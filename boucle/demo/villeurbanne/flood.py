@@ -9,22 +9,22 @@ from boucle.before.town.models import Refuge
 from boucle.demo.villeurbanne import alerts, context, evacuation, listings, mutual_aid, plan
 from boucle.demo.villeurbanne.context import load_data, minutes_ago
 from boucle.during.crisis import actions as crisis_actions
+from boucle.during.crisis.alerts.subscribers.actions import subscriptions
 from boucle.during.crisis.enums import AlertChannel, Origin, ZoneKind
+from boucle.during.crisis.maps import actions as maps_actions
+from boucle.during.crisis.maps.drafts import ZoneDraft
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.news.actions.intake import take_answers
-from boucle.during.crisis.news.actions.staff import StaffDesk
-from boucle.during.crisis.news.answers import Answers, What
 from boucle.during.crisis.people.actions import mentions
+from boucle.during.crisis.people.actions.intake import take_answers
+from boucle.during.crisis.people.actions.staff_news import StaffDesk
+from boucle.during.crisis.people.answers import Answers, What
 from boucle.during.crisis.reports import engine as reports_engine
 from boucle.during.crisis.reports.actions import drafts, signatures
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.signals.actions import attention
-from boucle.during.crisis.subscribers.actions import subscriptions
-from boucle.during.crisis.team.actions import tasks
-from boucle.during.crisis.workspace import actions as workspace_actions
-from boucle.during.crisis.zones import actions as zones_actions
-from boucle.during.crisis.zones.drafts import ZoneDraft
+from boucle.during.crisis.teams.actions import tasks
+from boucle.during.crisis.workspace.actions import start
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.enums import Nature
@@ -118,8 +118,8 @@ def _seed_alert(room: Room, mayor: User, content: dict[str, Any]) -> None:
 
 
 def _start_crisis(scenario: Scenario, mayor: User, content: dict[str, Any]) -> Room:
-    draft = workspace_actions.CrisisDraft(content["name"], Nature.REAL, ids.uuid7(), scenario, phone=content["phone"])
-    situation = workspace_actions.start_crisis(territory=scenario.plan.territory, user=mayor, draft=draft)
+    draft = start.CrisisDraft(content["name"], Nature.REAL, ids.uuid7(), scenario, phone=content["phone"])
+    situation = start.start_crisis(territory=scenario.plan.territory, user=mayor, draft=draft)
     return crisis_actions.get_or_create_room(situation)
 
 
@@ -127,7 +127,7 @@ def _seed_zone(room: Room, user: User, zone: dict[str, Any]) -> None:
     shape = shapes.load_shape(zone["shape"])
     draft = ZoneDraft(ids.uuid7(), ZoneKind(zone["kind"]), zone["where"], shape=shape, is_drawn=True)
     with clock.freeze(minutes_ago(zone["ago"])):
-        zones_actions.create_zone(room=room, user=user, draft=draft, is_public=True)
+        maps_actions.create_zone(room=room, user=user, draft=draft, is_public=True)
 
 
 def seed_open_workshop() -> None:

@@ -11,12 +11,12 @@ from boucle.commons.moderation.actions import close
 from boucle.demo import lessons
 from boucle.demo.villeurbanne import alerts, context, listings
 from boucle.during.crisis import actions as crisis_actions
-from boucle.during.crisis.closure.actions import situation as closure_actions
 from boucle.during.crisis.enums import EntryKind
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.workspace import actions as workspace_actions
-from boucle.during.crisis.workspace import queries as workspace_queries
+from boucle.during.crisis.workspace.actions import closure
+from boucle.during.crisis.workspace.actions import start as start_actions
+from boucle.during.crisis.workspace.queries import start as start_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.enums import Nature
@@ -63,11 +63,11 @@ def seed_crisis() -> None:
 def _start_crisis(name: str, mayor: User) -> Room:
     town = context.get_town()
     template = Template.objects.get(slug="coupures-electricite")
-    other = workspace_queries.find_same_crisis(town, Nature.REAL, None)  # today's flood is seeded first
-    draft = workspace_actions.CrisisDraft(
+    other = start_queries.find_same_crisis(town, Nature.REAL, None)  # today's flood is seeded first
+    draft = start_actions.CrisisDraft(
         name, Nature.REAL, ids.uuid7(), template=template, distinct_from=other.pk if other else None
     )
-    situation = workspace_actions.start_crisis(territory=town, user=mayor, draft=draft)
+    situation = start_actions.start_crisis(territory=town, user=mayor, draft=draft)
     return crisis_actions.get_or_create_room(situation)
 
 
@@ -83,8 +83,8 @@ def _seed_log_entry(room: Room, mayor: User, line: dict[str, Any]) -> None:
 
 def _close_crisis(room: Room, mayor: User, alert_id: int) -> None:
     task_ids = Task.objects.open().filter(situation=room.situation).values_list("pk", flat=True)
-    choices = closure_actions.ClosingChoices(alert_ids=frozenset({alert_id}), task_ids=frozenset(task_ids))
-    room.situation = closure_actions.close_situation(situation=room.situation, user=mayor, choices=choices)
+    choices = closure.ClosingChoices(alert_ids=frozenset({alert_id}), task_ids=frozenset(task_ids))
+    room.situation = closure.close_situation(situation=room.situation, user=mayor, choices=choices)
     while close.process_closing(situation=room.situation):
         pass
 

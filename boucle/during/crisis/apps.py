@@ -17,12 +17,12 @@ class CrisisConfig(AppConfig):
     def ready(self) -> None:
         from boucle.before.plans.events import inject_played
         from boucle.before.town.registry import USE_FINDERS
-        from boucle.during.crisis.board import debrief
         from boucle.during.crisis.log import receivers
-        from boucle.during.crisis.resources import uses
         from boucle.during.crisis.signals import injects
         from boucle.during.crisis.signals.actions import sms
-        from boucle.during.crisis.team.actions import evidence
+        from boucle.during.crisis.teams import uses
+        from boucle.during.crisis.teams.actions import evidence
+        from boucle.during.crisis.workspace import debrief
         from boucle.during.mutual_aid import events
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.situations.events import action_recorded
@@ -57,8 +57,8 @@ class CrisisConfig(AppConfig):
 def _connect_tasks() -> None:
     from boucle.during.crisis.log import receivers
     from boucle.during.crisis.signals.actions import dispatch
-    from boucle.during.crisis.team.actions import tasks
-    from boucle.during.crisis.team.queries import find_team_path
+    from boucle.during.crisis.teams.actions import tasks
+    from boucle.during.crisis.teams.queries import find_team_path
     from boucle.foundation.tasks.events import danger_noted, task_changed
     from boucle.foundation.tasks.registry import TEAM_PATH_FINDERS
 
@@ -74,17 +74,17 @@ def _connect_subjects() -> None:
     from boucle.during.cases.models import Case
     from boucle.during.crisis import events
     from boucle.during.crisis.alerts.actions import outdated, publication
+    from boucle.during.crisis.alerts.subscribers.actions import dispatch
     from boucle.during.crisis.orders.actions import address_base, approval, occupants, roll
     from boucle.during.crisis.people.actions import calls, stays
-    from boucle.during.crisis.subscribers.actions import dispatch
-    from boucle.during.crisis.verification import actions as verification_actions
+    from boucle.during.crisis.signals.actions import verification
     from boucle.foundation.territories.events import addresses_loaded, addresses_read, addresses_upgraded
 
     addresses_loaded.connect(address_base.follow_new_base)
     addresses_upgraded.connect(address_base.store_street_keys)
     addresses_read.connect(address_base.follow_cases, sender=Case)
-    events.denial_reopened.connect(verification_actions.suspend_denial)
-    events.emergencies_received.connect(verification_actions.reopen_denials_of_messages)
+    events.denial_reopened.connect(verification.suspend_denial)
+    events.emergencies_received.connect(verification.reopen_denials_of_messages)
     events.shelter_placed.connect(roll.place_shelter)
     events.shelter_changed.connect(outdated.review_after_shelter_change)
     events.shelter_closed.connect(stays.close_shelter)
@@ -191,20 +191,20 @@ def _connect_stays() -> None:
 
 
 def _register_forms() -> None:
-    from boucle.during.crisis.news.views import residents, staff
+    from boucle.during.crisis.people.views import resident_news, staff_news
     from boucle.during.mutual_aid import registry
 
-    registry.RESIDENT_FORMS.append(residents.replace_request_form)
-    registry.STAFF_FORMS.append(staff.replace_request_form)
+    registry.RESIDENT_FORMS.append(resident_news.replace_request_form)
+    registry.STAFF_FORMS.append(staff_news.replace_request_form)
 
 
 def _register_transfers() -> None:
     from django.db.models.signals import post_save
 
     from boucle.during.crisis import events
+    from boucle.during.crisis.group import actions
     from boucle.during.crisis.group.actions import notify_commune
     from boucle.during.crisis.models import Room
-    from boucle.during.crisis.transfers import actions
     from boucle.during.mutual_aid.models import Need
 
     events.others_concerned.connect(actions.offer_to_concerned)
@@ -215,11 +215,10 @@ def _register_transfers() -> None:
 
 def _register_background_tasks() -> None:
     from boucle.during.crisis.alerts.actions import reminders
-    from boucle.during.crisis.closure.actions import merge, retention
-    from boucle.during.crisis.signals.actions import backlog
+    from boucle.during.crisis.signals.actions import backlog, verification
+    from boucle.during.crisis.signals.notices import actions as notices_actions
     from boucle.during.crisis.signals.reporting import actions
-    from boucle.during.crisis.verification import actions as verification_actions
-    from boucle.during.crisis.verification.notices import actions as notices_actions
+    from boucle.during.crisis.workspace.actions import merge, retention
     from boucle.foundation.lifecycle.enums import Verb
     from boucle.foundation.lifecycle.registry import Job, PeriodicTask, register_job, register_periodic
 
@@ -231,7 +230,7 @@ def _register_background_tasks() -> None:
     register_periodic(PeriodicTask("reports to merged crises", 5, merge.move_late_reports))
     register_periodic(PeriodicTask("withdrawn reports", MINUTE_SECONDS, actions.finish_withdrawals))
     register_periodic(PeriodicTask("contacts of reports", DAY_SECONDS, retention.update_retention_holds))
-    register_periodic(PeriodicTask("forgotten checks", MINUTE_SECONDS, verification_actions.release_expired_claims))
+    register_periodic(PeriodicTask("forgotten checks", MINUTE_SECONDS, verification.release_expired_claims))
     register_periodic(
         PeriodicTask("past notices", MINUTE_SECONDS, notices_actions.archive_expired_notices, is_irreversible=True)
     )
@@ -265,13 +264,13 @@ def _register_source_tasks() -> None:
 
 
 def _register_escalation_tasks() -> None:
-    from boucle.during.crisis.open_items import kinds
     from boucle.during.crisis.open_items.actions import escalation, screening
+    from boucle.during.crisis.workspace import item_kinds
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
     from boucle.foundation.open_items import registry
     from boucle.foundation.open_items.actions import store
 
-    registry.PROVIDERS.append(kinds.list_kinds)
+    registry.PROVIDERS.append(item_kinds.list_kinds)
     register_periodic(PeriodicTask("open items", 15 * MINUTE_SECONDS, store.reconcile, threads=1))
     register_periodic(PeriodicTask("new emergencies", 5, escalation.escalate_emergencies, is_urgent=True))
     register_periodic(PeriodicTask("unattended items", MINUTE_SECONDS, escalation.escalate_items))
@@ -280,8 +279,8 @@ def _register_escalation_tasks() -> None:
 
 
 def _register_alert_sending() -> None:
-    from boucle.during.crisis.subscribers import queries
-    from boucle.during.crisis.subscribers.actions import dispatch, push
+    from boucle.during.crisis.alerts.subscribers import queries
+    from boucle.during.crisis.alerts.subscribers.actions import dispatch, push
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
     from boucle.foundation.sms.events import opt_out_removed
 
@@ -299,8 +298,8 @@ def _build_notice_kind() -> "registry.Kind":
     from django.utils.translation import gettext_lazy as _
 
     from boucle.during.crisis.models import Notice
-    from boucle.during.crisis.verification.notices import actions as notices_actions
-    from boucle.during.crisis.verification.notices import columns, content
+    from boucle.during.crisis.signals.notices import actions as notices_actions
+    from boucle.during.crisis.signals.notices import columns, content
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.situations.enums import Phase
 

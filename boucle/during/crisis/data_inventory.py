@@ -6,9 +6,9 @@ from django.utils.translation import gettext_lazy as _
 from boucle.before.town.data_inventory import PLANS
 from boucle.during.cases.data_inventory import PEOPLE
 from boucle.during.cases.rules import UNRESOLVED_RETENTION
-from boucle.during.crisis.closure.actions import erasure
+from boucle.during.crisis.alerts.subscribers.actions import subscriptions
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
-from boucle.during.crisis.subscribers.actions import subscriptions
+from boucle.during.crisis.workspace.actions import erasure
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import contact
 from boucle.foundation.lifecycle.data_inventory import (

@@ -11,7 +11,7 @@ from boucle.before.town.records import types
 from boucle.before.town.records.actions import contacts, editing
 from boucle.before.town.records.sets import TownEntries
 from boucle.during.crisis.models import Team
-from boucle.during.crisis.team.actions import teams
+from boucle.during.crisis.teams.actions import teams
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Scope, User

@@ -16,10 +16,10 @@ from boucle.before.town.records import types
 from boucle.before.town.records.queries import select_records
 from boucle.commons.opendata.exports import csv_file
 from boucle.commons.opendata.queries import records
+from boucle.during.crisis.alerts.subscribers.queries import annotate_opt_outs
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.log import exports as log_exports
 from boucle.during.crisis.models import AlertSubscriber, Room
-from boucle.during.crisis.subscribers.queries import annotate_opt_outs
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import clock, csv_writer, stored_labels
 from boucle.foundation.documents.office import odt

@@ -13,8 +13,8 @@ from django.db.models import Q
 
 from boucle.during.crisis.alerts import banner
 from boucle.during.crisis.shelters.queries import list_public_shelters
+from boucle.during.crisis.signals.notices import queries as notices_queries
 from boucle.during.crisis.sources import queries as sources_queries
-from boucle.during.crisis.verification.notices import queries as notices_queries
 from boucle.foundation.core import stored_labels
 from boucle.foundation.territories.models import Territory, Within
 from boucle.site import queries as site_queries

@@ -17,7 +17,7 @@ from boucle.before.plans.law import coverage, deadlines
 from boucle.before.plans.law.engine import Status
 from boucle.before.plans.models import Milestone, Plan
 from boucle.before.town.checks.queries import count_pending
-from boucle.during.crisis.subscribers import queries as subscribers_queries
+from boucle.during.crisis.alerts.subscribers import queries as subscribers_queries
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User

@@ -12,8 +12,8 @@ from boucle.before.plans import hazards
 from boucle.commons.search.counts import queries as counts_queries
 from boucle.during.crisis.alerts import banner, first_screen, public_map
 from boucle.during.crisis.shelters.queries import list_public_shelters
+from boucle.during.crisis.signals.notices import queries as notices_queries
 from boucle.during.crisis.sources import coverage
-from boucle.during.crisis.verification.notices import queries as notices_queries
 from boucle.during.initiatives.queries import listing
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.core import page_cache

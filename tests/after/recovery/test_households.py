@@ -15,12 +15,12 @@ from boucle.during.cases import queries
 from boucle.during.cases.actions import links
 from boucle.during.cases.losses import Losses
 from boucle.during.crisis.actions import get_or_create_room
-from boucle.during.crisis.closure.actions.merge import merge_situations
-from boucle.during.crisis.closure.actions.situation import close_situation
+from boucle.during.crisis.maps.actions import end_zone
 from boucle.during.crisis.models import Shelter, Stay, Zone
 from boucle.during.crisis.people.actions import mentions, stays
 from boucle.during.crisis.shelters.actions import register
-from boucle.during.crisis.zones.actions import end_zone
+from boucle.during.crisis.workspace.actions.closure import close_situation
+from boucle.during.crisis.workspace.actions.merge import merge_situations
 from boucle.foundation.core import clock
 from boucle.foundation.personal_data import registry
 from boucle.foundation.personal_data.actions.erasure import erase_person, finish_pending

@@ -13,8 +13,8 @@ from python_calamine import CalamineWorkbook
 
 from boucle.after.recovery.actions import erasure, notices
 from boucle.after.recovery.queries import deadlines, files
-from boucle.during.crisis.closure.actions.situation import close_situation
-from boucle.during.crisis.workspace.actions import CrisisDraft, start_crisis
+from boucle.during.crisis.workspace.actions.closure import close_situation
+from boucle.during.crisis.workspace.actions.start import CrisisDraft, start_crisis
 from boucle.foundation.core import clock
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.messages.models import OutgoingEmail

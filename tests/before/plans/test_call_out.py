@@ -14,8 +14,8 @@ from boucle.before.town.importing import engine
 from boucle.before.town.importing.row_parser import RowParser
 from boucle.before.town.records import on_call
 from boucle.during.crisis.actions import get_or_create_room
-from boucle.during.crisis.handover import actions as handover
 from boucle.during.crisis.models import Message, Signal
+from boucle.during.crisis.workspace.actions import handover
 from boucle.foundation import files
 from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.actions import ContactDetails

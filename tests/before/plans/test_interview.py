@@ -20,7 +20,7 @@ from boucle.before.plans.printing import content, documents, packs, parts
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.town.models import Refuge, Risk, Role
 from boucle.before.town.records.actions import editing as entries_editing
-from boucle.during.crisis.team import engine as team_engine
+from boucle.during.crisis.teams import engine as teams_engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, sms
 from boucle.foundation.files.engine.documents.blocks import Table
@@ -125,8 +125,8 @@ def test_a_drafted_scenario_gives_tasks_that_the_workspace_recognises(pcs: Plan)
         end_review_on=clock.today(),
     )
     titles = Task.objects.filter(situation=activation.situation).values_list("title", flat=True)
-    acts = Counter(act for act in team_engine.Act for title in titles if team_engine.matches(act, title))
-    assert acts == dict.fromkeys(team_engine.Act, 1)
+    acts = Counter(act for act in teams_engine.Act for title in titles if teams_engine.matches(act, title))
+    assert acts == dict.fromkeys(teams_engine.Act, 1)
     assert {trigger.phenomenon for trigger in activation.scenario.triggers.all()} == {"rain", "flood"}
     assert activation.recipients.get(contact__name="Anne Roy").roles == ["Maire", "Soutien à la population"]
 

@@ -25,7 +25,7 @@ from boucle.before.town.exposure.census import Census
 from boucle.before.town.models import Entry, Equipment, Finding, Refuge, Risk
 from boucle.before.town.records.actions import editing
 from boucle.before.town.records.sets import TownEntries
-from boucle.during.crisis.zones.impact import Impact
+from boucle.during.crisis.maps.impact import Impact
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails

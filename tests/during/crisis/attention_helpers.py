@@ -2,9 +2,8 @@
 
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Signal
-from boucle.during.crisis.signals.actions import ingest
+from boucle.during.crisis.signals.actions import ingest, verification
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
-from boucle.during.crisis.verification import actions as verification_actions
 
 
 def receive(crew, text, origin=Origin.PHONE, **options):
@@ -13,6 +12,4 @@ def receive(crew, text, origin=Origin.PHONE, **options):
 
 
 def deny(crew, signal):
-    verification_actions.deny_signal(
-        signal=signal, user=crew.checker, evidence=verification_actions.Evidence(note="Patrouille")
-    )
+    verification.deny_signal(signal=signal, user=crew.checker, evidence=verification.Evidence(note="Patrouille"))

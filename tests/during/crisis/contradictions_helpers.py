@@ -1,11 +1,11 @@
 """Helpers that `test_contradictions.py` shares with other tests."""
 
 from boucle.during.crisis.enums import FirstHand, Origin
-from boucle.during.crisis.verification import actions
-from boucle.during.crisis.verification.notices import actions as notices_actions
+from boucle.during.crisis.signals.actions import verification
+from boucle.during.crisis.signals.notices import actions as notices_actions
 from tests.during.crisis.attention_helpers import deny, receive
 
-SEEN = actions.Evidence(first_hand=FirstHand.values[0], note="Patrouille")
+SEEN = verification.Evidence(first_hand=FirstHand.values[0], note="Patrouille")
 RUMOUR = "On dit sur Facebook que le barrage de Sainte-Cécile a débordé, c'est vrai ?"
 
 

@@ -11,8 +11,8 @@ from lxml import html
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import PublicAlert, Zone
-from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.situations.actions.situation import invalidate_pages
 from tests.during.crisis.alerts_helpers import draft
 from tests.factories import accounts, situations
@@ -28,15 +28,15 @@ def give(room, *streets, kind=ZoneKind.EVACUATED, box=None, shape=None, shelter=
     """`box` is a drawing: west, south, east, north."""
     drawing = shapely.box(*box) if box else shape
     where = ", ".join(streets) or "le bas du village"
-    order = zones_actions.ZoneDraft(uuid4(), kind, where, list(streets), drawing, is_drawn=bool(drawing))
-    zone = zones_actions.create_zone(room=room, user=room.situation.activated_by, draft=order, is_public=False)
+    order = maps_actions.ZoneDraft(uuid4(), kind, where, list(streets), drawing, is_drawn=bool(drawing))
+    zone = maps_actions.create_zone(room=room, user=room.situation.activated_by, draft=order, is_public=False)
     Zone.objects.filter(pk=zone.pk).update(hazard="fire", shelter=shelter)
     invalidate_pages(room.situation)
     return zone
 
 
 def end(zone):
-    zones_actions.end_zone(zone=zone, user=zone.room.situation.activated_by)
+    maps_actions.end_zone(zone=zone, user=zone.room.situation.activated_by)
 
 
 def alert(room, headline, *steps, zone=None, **fields):

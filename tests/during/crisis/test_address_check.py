@@ -10,8 +10,8 @@ from lxml import html
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.orders.address_check import check_address
-from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import clock
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.addresses import actions as addresses_actions

@@ -18,7 +18,7 @@ from boucle.during.crisis.models import Shelter, Zone
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.reports import citations, sections
 from boucle.during.crisis.shelters.actions import opening
-from boucle.during.crisis.workspace import actions as workspace_actions
+from boucle.during.crisis.workspace.actions import start
 from boucle.foundation.core import clock
 from boucle.foundation.situations.actions.situation import invalidate_pages
 from boucle.foundation.situations.enums import Hazard, Nature
@@ -203,8 +203,8 @@ def test_every_hazard_has_public_instructions(crew, hazard):
 
 
 def test_a_wildfire_starts_with_its_instructions(crew):
-    draft = workspace_actions.CrisisDraft("Feu de forêt", Nature.REAL, uuid4(), distinct_from=crew.room.pk)
-    situation = workspace_actions.start_crisis(territory=crew.room.situation.territory, user=crew.mayor, draft=draft)
+    draft = start.CrisisDraft("Feu de forêt", Nature.REAL, uuid4(), distinct_from=crew.room.pk)
+    situation = start.start_crisis(territory=crew.room.situation.territory, user=crew.mayor, draft=draft)
     assert "Abritez-vous" in situation.instructions[1]
 
 
@@ -219,7 +219,7 @@ def test_a_commune_of_a_wider_open_territory_shows_its_own_crisis(db):
     commune = contributions.commune()
     wider = Within.objects.get(inside=commune, distance=1).outside
     territories_actions.open_territory(territory=wider)
-    draft = workspace_actions.CrisisDraft("Feu de forêt", Nature.REAL, uuid4())
-    workspace_actions.start_crisis(territory=commune, user=accounts.coordinator(wider), draft=draft)
+    draft = start.CrisisDraft("Feu de forêt", Nature.REAL, uuid4())
+    start.start_crisis(territory=commune, user=accounts.coordinator(wider), draft=draft)
     page = read_main(Client().get(f"/t/{commune.slug}/", follow=True))
     assert page.all("link", "J’ai besoin d’aide") and "Abritez-vous" in page.text

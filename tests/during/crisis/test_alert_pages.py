@@ -16,9 +16,9 @@ from boucle.before.town.enums import Content
 from boucle.during.crisis.alerts import banner, initial_data
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.forms import AlertForm
-from boucle.during.crisis.closure.actions import situation as closure_situation
+from boucle.during.crisis.alerts.subscribers.audience import Audience
 from boucle.during.crisis.models import ExternalAlert, PublicAlert, Source
-from boucle.during.crisis.subscribers.audience import Audience
+from boucle.during.crisis.workspace.actions import closure
 from boucle.foundation.core import clock
 from tests import scenes
 from tests.during.crisis.alerts_helpers import LOUD, send
@@ -173,7 +173,7 @@ def test_every_public_page_shows_an_active_alert(crew: Crew, client: Client) -> 
     assert "Montez." in client.get(home).content.decode()
     with clock.freeze(alert.expires_at):
         assert all("Dernière consigne" in client.get(page).text for page in (home, other))
-        closure_situation.close_situation(situation=crew.room.situation, user=crew.mayor)
+        closure.close_situation(situation=crew.room.situation, user=crew.mayor)
         assert LOUD not in Client().get(other).text + Client().get(home).text
 
 

@@ -16,7 +16,7 @@ from boucle.during.crisis.enums import EntryKind
 from boucle.during.crisis.models import SituationReport
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.reports.actions import drafts, emails, readers
-from boucle.during.crisis.verification.notices import actions as notices_actions
+from boucle.during.crisis.signals.notices import actions as notices_actions
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.lifecycle.models import ContactReading

@@ -10,10 +10,9 @@ from django.urls import reverse
 from boucle.during.crisis.enums import FirstHand, Origin, Urgency, VerificationLevel
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.open_items.actions import screening
-from boucle.during.crisis.signals.actions import membership, triage
-from boucle.during.crisis.team.actions import tasks
-from boucle.during.crisis.verification import actions as verification_actions
-from boucle.during.crisis.verification.notices import actions as notices_actions
+from boucle.during.crisis.signals.actions import membership, triage, verification
+from boucle.during.crisis.signals.notices import actions as notices_actions
+from boucle.during.crisis.teams.actions import tasks
 from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import jobs
@@ -94,8 +93,8 @@ def test_a_public_denial_warns_while_it_is_checked_again(crew):
 
 def test_a_handover_lists_the_roads_that_are_closed(crew, agent):
     signal = receive(crew, "Le pont de la rue Neuve est sous l'eau")
-    evidence = verification_actions.Evidence(first_hand=FirstHand.values[0], note="Patrouille")
-    verification_actions.confirm_signal(signal=signal, user=crew.checker, evidence=evidence)
+    evidence = verification.Evidence(first_hand=FirstHand.values[0], note="Patrouille")
+    verification.confirm_signal(signal=signal, user=crew.checker, evidence=evidence)
     notices_actions.publish_notice(signal=signal, user=crew.mayor, content={"title": "Pont Neuf fermé"})
     assert "Pont Neuf fermé" in agent.get(f"/room/{crew.room.pk}/handover/").text
 

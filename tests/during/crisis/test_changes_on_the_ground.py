@@ -9,17 +9,15 @@ from django.urls import reverse
 
 from boucle.during.crisis.alerts import queries
 from boucle.during.crisis.alerts.actions import outdated, publication
-from boucle.during.crisis.board import debrief
-from boucle.during.crisis.closure.actions import situation as closing
 from boucle.during.crisis.enums import CapMessageType, Origin, ZoneKind
-from boucle.during.crisis.handover import actions as handover
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import Notice, PublicAlert, Shelter
 from boucle.during.crisis.reports import citations, people
 from boucle.during.crisis.shelters.actions import opening, register
-from boucle.during.crisis.signals.actions import triage
-from boucle.during.crisis.team.actions import members
-from boucle.during.crisis.verification import actions as verification
-from boucle.during.crisis.zones import actions as zones
+from boucle.during.crisis.signals.actions import triage, verification
+from boucle.during.crisis.teams.actions import members
+from boucle.during.crisis.workspace import debrief
+from boucle.during.crisis.workspace.actions import closure, handover
 from boucle.foundation.core import clock
 from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
@@ -47,8 +45,8 @@ def read_public(path="/t/bron/"):
 
 
 def close_road(crew):
-    draft = zones.ZoneDraft(uuid4(), ZoneKind.ROAD, "quai Bas", ["quai Bas, entre le pont et l’église"])
-    return zones.create_zone(room=crew.room, user=crew.mayor, draft=draft, is_public=True)
+    draft = maps_actions.ZoneDraft(uuid4(), ZoneKind.ROAD, "quai Bas", ["quai Bas, entre le pont et l’église"])
+    return maps_actions.create_zone(room=crew.room, user=crew.mayor, draft=draft, is_public=True)
 
 
 def open_shelter(crew):
@@ -63,7 +61,7 @@ def test_an_alert_shows_that_its_road_has_reopened_and_its_shelter_has_closed(cr
     Shelter.objects.update(capacity=50)
     register.check_in(shelter=shelter, user=None, drafts=[register.HouseholdDraft("Car", 500)], form_key=uuid4())
     assert "désormais complet" in read_public()
-    zones.end_zone(zone=zone, user=crew.mayor)
+    maps_actions.end_zone(zone=zone, user=crew.mayor)
     opening.close_shelter(shelter=shelter, user=crew.mayor, departing=500)
     for path in ("/t/bron/", reverse("crisis:public_alerts", args=["bron"]), "/t/bron/checked/"):
         page = read_public(path)
@@ -100,7 +98,7 @@ def test_the_home_page_gives_the_all_clear_for_a_night(crew, mayor):
     publication.cancel_alert(alert=send(crew), user=crew.mayor, reason="Décrue")
     assert "Alerte levée" in mayor.get(reverse("crisis:alerts", args=[crew.room.pk])).text
     assert read_public().count("Fin de l’alerte") == 1
-    closing.close_situation(situation=crew.room.situation, user=crew.mayor)
+    closure.close_situation(situation=crew.room.situation, user=crew.mayor)
     assert "Fin de la crise" in read_public()
     with clock.freeze(clock.now() + timedelta(hours=13)):
         assert "Fin de l" not in read_public("/t/bron/?later")
@@ -109,7 +107,7 @@ def test_the_home_page_gives_the_all_clear_for_a_night(crew, mayor):
 def test_no_all_clear_stands_beside_the_alert_that_contradicts_it(crew):
     publication.cancel_alert(alert=send(crew), user=crew.mayor, reason="Décrue")
     send(crew)
-    closing.close_situation(situation=crew.room.situation, user=crew.mayor)
+    closure.close_situation(situation=crew.room.situation, user=crew.mayor)
     assert "Fin de l" not in read_public()
 
 

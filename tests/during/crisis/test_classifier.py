@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 
 from benchmarks.reading import score_french
-from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import MessageCategory, Urgency
+from boucle.during.crisis.signals import classifier
 
 MESSAGES = Path(__file__).parent / "data" / "messages-fr.csv"
 

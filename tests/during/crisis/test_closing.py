@@ -11,16 +11,15 @@ from boucle.commons.moderation.actions import close, reopen
 from boucle.commons.moderation.queries import situation as moderation_situation
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.actions import publication, reminders
-from boucle.during.crisis.closure import queries as closure_queries
-from boucle.during.crisis.closure.actions import retention
-from boucle.during.crisis.closure.actions import situation as closure_situation
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.models import Notice, Signal
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.signals import routing
+from boucle.during.crisis.signals.actions import verification
+from boucle.during.crisis.signals.notices import actions as notices_actions
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
-from boucle.during.crisis.verification import actions as verification_actions
-from boucle.during.crisis.verification.notices import actions as notices_actions
+from boucle.during.crisis.workspace.actions import closure, retention
+from boucle.during.crisis.workspace.queries import closure as closure_queries
 from boucle.during.mutual_aid.matching.actions import workflow
 from boucle.during.mutual_aid.matching.actions.periodic import process_matches
 from boucle.during.mutual_aid.models import Match
@@ -67,8 +66,8 @@ def close_by_page(client: Client, situation: Situation, **data: Any) -> None:
 
 def publish_road(crew: Crew) -> Notice:
     signal = rooms.signal(crew.room, "Le pont est sous l’eau", "On ne passe plus au pont")
-    evidence = verification_actions.Evidence(list(signal.messages.values_list("pk", flat=True)))
-    signal = verification_actions.confirm_signal(signal=signal, user=crew.mayor, evidence=evidence)
+    evidence = verification.Evidence(list(signal.messages.values_list("pk", flat=True)))
+    signal = verification.confirm_signal(signal=signal, user=crew.mayor, evidence=evidence)
     return notices_actions.publish_notice(signal=signal, user=crew.mayor, content={"title": ROAD, "topic": "road"})
 
 
@@ -107,7 +106,7 @@ def test_requests_are_listed_then_stay_open_with_their_contacts(crew: Crew, mayo
 
 def test_the_contact_of_a_report_is_released_once_it_is_resolved(crew: Crew) -> None:
     made = report(crew)
-    closure_situation.close_situation(situation=crew.room.situation, user=crew.mayor)
+    closure.close_situation(situation=crew.room.situation, user=crew.mayor)
     Signal.objects.update(ended_at=clock.now())
     assert retention.update_retention_holds() == 1
     assert made.contribution.contacts.get().keep_until == clock.today() + timedelta(days=90)
@@ -213,9 +212,9 @@ def test_the_worker_finishes_a_reopening_and_stops_archiving(crew: Crew) -> None
     situation = crew.room.situation
     for _ in range(4):
         contributions.contribution(State.PUBLISHED, situation=situation)
-    closed = closure_situation.close_situation(situation=situation, user=crew.mayor)
+    closed = closure.close_situation(situation=situation, user=crew.mayor)
     close.process_closing(situation=closed, limit=3)
-    reopened = closure_situation.reopen_situation(situation=situation, user=crew.mayor)
+    reopened = closure.reopen_situation(situation=situation, user=crew.mayor)
     assert close.process_closing(situation=closed) == 0  # a worker that read it before it reopened
     assert reopen.restore_fiches(situation=reopened, limit=1) == 1
     assert (close.resume_closings_and_reopenings(), close.resume_closings_and_reopenings()) == (2, 0)
@@ -223,7 +222,7 @@ def test_the_worker_finishes_a_reopening_and_stops_archiving(crew: Crew) -> None
 
 
 def test_only_a_coordinator_reopens(crew: Crew, client: Client) -> None:
-    page = url(closure_situation.close_situation(situation=crew.room.situation, user=crew.mayor), "reopen")
+    page = url(closure.close_situation(situation=crew.room.situation, user=crew.mayor), "reopen")
     client.force_login(crew.press)
     assert (client.get(page).status_code, client.post(page).status_code) == (200, 403)
     client.force_login(crew.outsider)
@@ -235,9 +234,9 @@ def test_the_preview_omits_a_question_that_ending_its_alert_settles(crew: Crew) 
     with clock.freeze(alert.expires_at - timedelta(minutes=5)):
         reminders.log_expiring_alerts()
         inventory = closure_queries.load_open_inventory(crew.room)
-    choices = closure_situation.ClosingChoices(alert_ids=frozenset([alert.pk]))
+    choices = closure.ClosingChoices(alert_ids=frozenset([alert.pk]))
     assert [group.kind for group in inventory.frozen] == ["log_entry"]
-    assert closure_situation.without_settled_questions(inventory, choices).frozen == []
+    assert closure.without_settled_questions(inventory, choices).frozen == []
 
 
 def test_a_volunteer_is_not_a_listing_that_waits_at_the_closing(crew):

@@ -11,12 +11,12 @@ from django.urls import reverse
 
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.alerts.actions import publication
-from boucle.during.crisis.closure.actions import situation as closing
 from boucle.during.crisis.enums import Origin, VerificationLevel
 from boucle.during.crisis.models import Notice, Signal
 from boucle.during.crisis.open_items.queries import list_open_items
-from boucle.during.crisis.verification import actions
-from boucle.during.crisis.verification.notices import actions as notices_actions
+from boucle.during.crisis.signals.actions import verification
+from boucle.during.crisis.signals.notices import actions as notices_actions
+from boucle.during.crisis.workspace.actions import closure
 from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
 from boucle.foundation.messages import jobs as messages_jobs
@@ -62,7 +62,7 @@ def test_publishing_offers_to_withdraw_a_denial_about_another_signal(crew, clien
     other = receive(crew, "Vu depuis le belvédère", Origin.FIELD)
     Signal.objects.filter(pk=other.pk).update(title=text)
     denial = publish_denial(crew)
-    actions.confirm_signal(signal=other, user=crew.mayor, evidence=SEEN)
+    verification.confirm_signal(signal=other, user=crew.mayor, evidence=SEEN)
     client.force_login(crew.mayor)
     url, data = reverse("crisis:write_notice", args=[crew.room.pk, other.pk]), {"title": "Il déborde", "topic": "flood"}
     assert "Le site affirme que ceci est faux" in client.get(url).text
@@ -82,7 +82,7 @@ def test_a_retracted_denial_is_corrected_or_never_sent(crew, was_sent):
     deny(crew, signal)
     if was_sent:
         messages_jobs.send_due()
-    actions.retract_decision(signal=signal, user=crew.checker, reason="Erreur")
+    verification.retract_decision(signal=signal, user=crew.checker, reason="Erreur")
     messages_jobs.send_due()
     assert [each.subject.startswith("Rectificatif") for each in mail.outbox] == ([False, True] if was_sent else [])
     deny(crew, signal)
@@ -128,7 +128,7 @@ def test_an_sms_reaches_the_denied_rumour_of_an_older_crisis(crew, gateway):
 
 def test_confirming_a_similar_signal_in_another_room_disputes_the_denial(crew, denial):
     room = crisis_actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor))
-    actions.confirm_signal(signal=rooms.signal(room, "Le barrage a débordé"), user=crew.mayor, evidence=SEEN)
+    verification.confirm_signal(signal=rooms.signal(room, "Le barrage a débordé"), user=crew.mayor, evidence=SEEN)
     assert Notice.objects.get().is_disputed
 
 
@@ -136,16 +136,16 @@ def test_confirming_a_similar_signal_in_another_room_disputes_the_denial(crew, d
 def test_a_denial_that_comes_true_after_closing_is_taken_back(crew, client, is_disputed_at_closing):
     denial, witness = publish_denial(crew), "Le barrage de Sainte-Cécile a débordé, je le vois"
     signal = receive(crew, witness) if is_disputed_at_closing else None
-    closing.close_situation(situation=crew.room.situation, user=crew.mayor)
+    closure.close_situation(situation=crew.room.situation, user=crew.mayor)
     assert len(list_open_items(user=crew.mayor, kind="disputed_denial")) == is_disputed_at_closing
-    actions.confirm_signal(signal=signal or receive(crew, witness), user=crew.mayor, evidence=SEEN)
+    verification.confirm_signal(signal=signal or receive(crew, witness), user=crew.mayor, evidence=SEEN)
     page = client.get(reverse("crisis:notice", args=[denial.contribution.reference]))
     assert page.context["is_wrong"] or "au moins en partie" in page.text
     assert "encore valable" not in page.text + client.get("/t/bron/checked/").text
 
 
 def test_a_closed_crisis_no_longer_vouches_for_its_denials(crew, client, denial):
-    closing.close_situation(situation=crew.room.situation, user=crew.mayor)
+    closure.close_situation(situation=crew.room.situation, user=crew.mayor)
     for url in (reverse("crisis:notice", args=[denial.contribution.reference]), "/t/bron/checked/"):
         page = client.get(url).text
         assert "Ancien démenti" in page and "ne vous y fiez plus" in page
@@ -166,7 +166,7 @@ def test_a_published_zone_reopens_the_denial_that_it_contradicts(crew, client):
 def test_a_confirmed_rumour_keeps_a_public_warning_until_its_new_notice(crew, client):
     signal = publish_denial(crew).signal
     receive(crew, "Le barrage de Sainte-Cécile a débordé, je le vois de chez moi", Origin.RESIDENT)
-    actions.confirm_signal(signal=signal, user=crew.checker, evidence=SEEN)
+    verification.confirm_signal(signal=signal, user=crew.checker, evidence=SEEN)
     home = Client().get("/t/bron/").text
     assert "au moins en partie" in home and "Le barrage tient" not in home
     assert len(list_open_items(situation=crew.room.situation, kind="disputed_denial")) == 1
@@ -182,7 +182,7 @@ def test_a_confirmed_rumour_keeps_a_public_warning_until_its_new_notice(crew, cl
 def test_a_partly_true_rumour_is_published_as_staff_established_it(crew, client):
     signal, fact = publish_denial(crew).signal, "Seul le déversoir du barrage coule"
     receive(crew, "Le barrage de Sainte-Cécile a débordé, je le vois de chez moi", Origin.RESIDENT)
-    actions.confirm_signal(signal=signal, user=crew.checker, evidence=replace(SEEN, fact=fact))
+    verification.confirm_signal(signal=signal, user=crew.checker, evidence=replace(SEEN, fact=fact))
     client.force_login(crew.mayor)
     page = client.get(reverse("crisis:write_notice", args=[crew.room.pk, signal.pk]))
     assert page.context["form"]["title"].value() == fact

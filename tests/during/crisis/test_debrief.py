@@ -7,12 +7,12 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.after.lessons.debrief import shortfalls
-from boucle.during.crisis.board import delays
 from boucle.during.crisis.enums import EntryKind, Origin, VerificationLevel
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import Check, Room
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
+from boucle.during.crisis.workspace import delays
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.tasks import actions as tasks_actions

@@ -8,7 +8,6 @@ from django.test import Client
 
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.enums import Origin
-from boucle.during.crisis.handover.actions import take_over_role
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.log.actions.submission import submit_entry
 from boucle.during.crisis.models import Signal
@@ -16,6 +15,7 @@ from boucle.during.crisis.open_items import ringing
 from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.signals.actions import ingest
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
+from boucle.during.crisis.workspace.actions.handover import take_over_role
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs as messages_jobs

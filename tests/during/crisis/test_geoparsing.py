@@ -2,7 +2,7 @@
 
 import pytest
 
-from boucle.during.crisis.classification import classifier
+from boucle.during.crisis.signals import classifier
 from boucle.foundation.territories.models import Territory
 from tests.factories import addresses, territories
 

@@ -4,9 +4,8 @@ import pytest
 
 from boucle.during.crisis.enums import MessageCategory, Origin, Urgency
 from boucle.during.crisis.models import Message, Signal
-from boucle.during.crisis.signals.actions import membership, triage
+from boucle.during.crisis.signals.actions import membership, triage, verification
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
-from boucle.during.crisis.verification import actions as verification_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.factories import addresses, rooms
@@ -54,8 +53,8 @@ def test_duplicates_confirm_nothing_even_if_short_or_their_original_is_gone(crew
             membership.merge_signals(signal=original.signal, other=copy.signal, user=crew.checker)
     membership.delete_messages([original])
     with pytest.raises(NotAllowedError, match="deuxième source"):
-        evidence = verification_actions.Evidence([copy.pk for copy in copies])
-        verification_actions.confirm_signal(signal=original.signal, user=crew.checker, evidence=evidence)
+        evidence = verification.Evidence([copy.pk for copy in copies])
+        verification.confirm_signal(signal=original.signal, user=crew.checker, evidence=evidence)
 
 
 def test_a_signal_is_located_from_its_text_until_somebody_corrects_it(crew: Crew) -> None:

@@ -9,13 +9,14 @@ from pytest_django import DjangoAssertNumQueries
 
 from boucle.during.crisis import queries as crisis_queries
 from boucle.during.crisis.enums import Direction, EntryKind, Origin, Priority
-from boucle.during.crisis.handover import actions, queries
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import LogEntry, Strike, Tick
 from boucle.during.crisis.signals.actions import ingest
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
-from boucle.during.crisis.team import queries as team_queries
+from boucle.during.crisis.teams import queries as teams_queries
+from boucle.during.crisis.workspace.actions import handover as handover_actions
+from boucle.during.crisis.workspace.queries import handover
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.tasks import actions as tasks_actions
@@ -49,7 +50,7 @@ def test_a_shift_finds_what_is_open_and_nothing_that_is_settled(crew: Crew) -> N
     urgent = write(crew, "L’eau monte quai Perrache", priority=Priority.URGENT)
     old = clock.now() - timedelta(hours=9)
     write(crew, "Ancien", priority=Priority.URGENT, happened_at=old)
-    found = queries.load_handover(crew.room)
+    found = handover.load_handover(crew.room)
     assert (found.decisions, found.promises, found.questions) == ([decision], [promise], [question])
     assert found.urgent == [urgent]
     assert found.summary == "1 décision, 1 engagement, 1 question"
@@ -58,15 +59,15 @@ def test_a_shift_finds_what_is_open_and_nothing_that_is_settled(crew: Crew) -> N
 def test_an_entry_settled_by_mistake_is_reopened(crew: Crew) -> None:
     question = write(crew, "Qui a la clé ?", EntryKind.QUESTION)
     answer = write(crew, "La clé est au poste", settles=question)
-    assert queries.load_handover(crew.room).questions == []
+    assert handover.load_handover(crew.room).questions == []
     Strike.objects.create(entry=answer, reason="Ce n’est pas la bonne", at=clock.now(), by=crew.phone)
-    assert queries.load_handover(crew.room).questions == [question]
+    assert handover.load_handover(crew.room).questions == [question]
 
 
 def test_each_role_finds_what_it_has_still_to_tick(crew: Crew) -> None:
     line = write(crew, "Couper l’eau rue Pasteur", asked_roles=["mayor", "press"])
     Tick.objects.create(entry=line, role="mayor", at=clock.now(), by=crew.mayor)
-    assert queries.load_handover(crew.room).asked == [queries.PendingAcknowledgement(line, ["press"])]
+    assert handover.load_handover(crew.room).asked == [handover.PendingAcknowledgement(line, ["press"])]
 
 
 def test_a_shift_finds_late_tasks_and_signals_that_somebody_checks(crew: Crew) -> None:
@@ -78,7 +79,7 @@ def test_a_shift_finds_late_tasks_and_signals_that_somebody_checks(crew: Crew) -
     situation = crew.room.situation
     draft = tasks_actions.TaskDraft("Ouvrir la salle", role="Logistique", due_at=now - timedelta(hours=1))
     late = tasks_actions.create_task(territory=situation.territory, situation=situation, draft=draft, by=crew.mayor)
-    found = queries.load_handover(crew.room)
+    found = handover.load_handover(crew.room)
     items = {item.key: item.owner for group in found.groups for item in group.items}
     assert items == {f"signal:{signal.pk}": "Checker", f"task:{late.pk}": "Logistique"}
 
@@ -99,17 +100,17 @@ def test_whoever_takes_over_gets_the_role_and_it_is_logged_once(crew: Crew) -> N
         crew.checker: "checker",
         crew.mayor: "mayor",
     }
-    places = {place.role: place.left for place in team_queries.list_role_seats(crew.room)}
+    places = {place.role: place.left for place in teams_queries.list_role_seats(crew.room)}
     assert places["phone"] is None and places["press"] is not None
 
 
 def test_the_second_of_two_concurrent_takeovers_gets_an_error(crew: Crew) -> None:
     seat = crisis_queries.find_seat(crew.room, crew.phone)
-    actions.take_over_role(room=crew.room, user=crew.press, role="phone", seat=seat)
+    handover_actions.take_over_role(room=crew.room, user=crew.press, role="phone", seat=seat)
     with pytest.raises(NotAllowedError, match="entre-temps"):
-        actions.take_over_role(room=crew.room, user=crew.checker, role="phone", seat=seat)
+        handover_actions.take_over_role(room=crew.room, user=crew.checker, role="phone", seat=seat)
     with pytest.raises(NotAllowedError):
-        actions.take_over_role(room=crew.room, user=crew.checker, role="", seat=None)
+        handover_actions.take_over_role(room=crew.room, user=crew.checker, role="", seat=None)
     assert crew.room.entries.count() == 1
 
 

@@ -11,12 +11,12 @@ from boucle.before.town.models import HazardZone, Refuge, Risk, Site
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import exports, initial_data
 from boucle.during.crisis.alerts.actions import publication
-from boucle.during.crisis.board import key_figures
+from boucle.during.crisis.alerts.subscribers import audience
+from boucle.during.crisis.alerts.subscribers.actions import dispatch, subscriptions
 from boucle.during.crisis.maps.engine import areas
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import AlertCall, AlertSubscriber, PublicAlert, Zone
-from boucle.during.crisis.subscribers import audience
-from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
-from boucle.during.crisis.zones.impact import Impact
+from boucle.during.crisis.workspace import key_figures
 from boucle.foundation.core import clock
 from boucle.foundation.territories.addresses.values import Address
 from tests import scenes

@@ -10,11 +10,11 @@ from playwright.sync_api import expect
 
 from boucle.during.cases.actions import reports
 from boucle.during.cases.enums import StatusSource
-from boucle.during.crisis.board.views import MAX_MAP_SIGNALS
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import CaseAccess, Signal
 from boucle.during.crisis.people.actions import new_cases
+from boucle.during.crisis.workspace.views.board import MAX_MAP_SIGNALS
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock, ids
 from boucle.foundation.live import fragments

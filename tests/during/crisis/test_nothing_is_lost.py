@@ -13,12 +13,11 @@ import pytest
 from django.test import Client, override_settings
 
 from boucle.commons.moderation.actions import close
-from boucle.during.crisis.closure.actions import situation as closure_situation
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message, Room, Signal
 from boucle.during.crisis.open_items.actions import escalation
-from boucle.during.crisis.signals.actions import ingest, membership, triage
-from boucle.during.crisis.verification import actions as verification_actions
+from boucle.during.crisis.signals.actions import ingest, membership, triage, verification
+from boucle.during.crisis.workspace.actions import closure
 from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.matching.actions import periodic, workflow
@@ -95,8 +94,8 @@ class Night:
 
     def deny_signal(self):
         signal = self.pick_signal()
-        verification_actions.deny_signal(
-            signal=signal, user=self.crew.checker, evidence=verification_actions.Evidence(note="Patrouille")
+        verification.deny_signal(
+            signal=signal, user=self.crew.checker, evidence=verification.Evidence(note="Patrouille")
         )
         self.resolve(signal)
 
@@ -140,11 +139,9 @@ class Night:
     def close_or_reopen(self):
         situation = self.room.situation
         if situation.is_closed:
-            closure_situation.reopen_situation(situation=situation, user=self.crew.mayor)
+            closure.reopen_situation(situation=situation, user=self.crew.mayor)
         else:
-            close.process_closing(
-                situation=closure_situation.close_situation(situation=situation, user=self.crew.mayor)
-            )
+            close.process_closing(situation=closure.close_situation(situation=situation, user=self.crew.mayor))
 
     def step(self):
         signals = [self.send_message] * 5 + [self.sort_signal, self.deny_signal, self.end_signal, self.merge_signals]

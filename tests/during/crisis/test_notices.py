@@ -8,10 +8,10 @@ from django.core.exceptions import PermissionDenied
 
 from boucle.during.crisis.enums import Direction, FirstHand, VerificationLevel
 from boucle.during.crisis.models import Notice, Signal
-from boucle.during.crisis.verification import actions as verification_actions
-from boucle.during.crisis.verification.actions import Evidence
-from boucle.during.crisis.verification.notices import actions
-from boucle.during.crisis.verification.notices import queries as notices_queries
+from boucle.during.crisis.signals.actions import verification
+from boucle.during.crisis.signals.actions.verification import Evidence
+from boucle.during.crisis.signals.notices import actions
+from boucle.during.crisis.signals.notices import queries as notices_queries
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import State
@@ -34,14 +34,14 @@ def crew() -> Crew:
 def road(crew: Crew) -> Signal:
     """A closed road, confirmed."""
     made = rooms.signal(crew.room, "Rue coupée chez Mme Dupont", "On ne passe plus")
-    return verification_actions.confirm_signal(signal=made, user=crew.checker, evidence=SEEN)
+    return verification.confirm_signal(signal=made, user=crew.checker, evidence=SEEN)
 
 
 @scenes.scene
 def rumour(crew: Crew) -> Signal:
     """Poisoned water, denied."""
     made = rooms.signal(crew.room, "L’eau est empoisonnée !!!")
-    return verification_actions.deny_signal(signal=made, user=crew.checker, evidence=Evidence(note="analyses de 16 h"))
+    return verification.deny_signal(signal=made, user=crew.checker, evidence=Evidence(note="analyses de 16 h"))
 
 
 def publish(signal: Signal, crew: Crew, **content: Any) -> Notice:
@@ -74,7 +74,7 @@ def test_a_notice_names_a_street_never_a_house(crew: Crew, road: Signal) -> None
 
 def test_no_page_publishes_a_notice_whose_signal_is_not_checked(crew: Crew, road: Signal) -> None:
     row = publish(road, crew, **CLOSED).contribution
-    verification_actions.retract_decision(signal=road, user=crew.mayor, reason="C’était l’autre rue")
+    verification.retract_decision(signal=road, user=crew.mayor, reason="C’était l’autre rue")
     row.refresh_from_db()
     with pytest.raises(NotAllowedError):
         lifecycle_actions.restore(contribution=row, by=Principal(user=crew.mayor))
@@ -103,13 +103,13 @@ def test_a_corrected_notice_shows_its_previous_text(crew: Crew, road: Signal) ->
 def test_a_reversed_decision_is_retracted_publicly_and_links_to_the_truth(crew: Crew, road: Signal) -> None:
     wrong = publish(road, crew, **CLOSED)
     with pytest.raises(NotAllowedError):
-        verification_actions.retract_decision(signal=road, user=crew.phone, reason="Erreur")
-    verification_actions.retract_decision(signal=road, user=crew.mayor, reason="On passe, dit Mme Dupont")
+        verification.retract_decision(signal=road, user=crew.phone, reason="Erreur")
+    verification.retract_decision(signal=road, user=crew.mayor, reason="On passe, dit Mme Dupont")
     assert state(wrong) == State.ARCHIVED
     (change,) = notices_queries.list_changes(wrong.contribution.territory, None)
     assert change.is_wrong and "Dupont" not in change.title
     assert notices_queries.find_replacement(wrong) is None
-    denied = verification_actions.deny_signal(signal=road, user=crew.mayor, evidence=SEEN)
+    denied = verification.deny_signal(signal=road, user=crew.mayor, evidence=SEEN)
     right = publish(denied, crew, title="La rue est ouverte", said="La rue de la Gare est fermée")
     assert right != wrong and notices_queries.find_replacement(wrong) == right
 

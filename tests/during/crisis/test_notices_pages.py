@@ -5,9 +5,9 @@ from django.urls import reverse
 
 from boucle.during.crisis.enums import FirstHand
 from boucle.during.crisis.models import Notice
-from boucle.during.crisis.verification import actions as verification_actions
-from boucle.during.crisis.verification.actions import Evidence
-from boucle.during.crisis.verification.notices import actions
+from boucle.during.crisis.signals.actions import verification
+from boucle.during.crisis.signals.actions.verification import Evidence
+from boucle.during.crisis.signals.notices import actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import jobs
 from tests import scenes
@@ -26,9 +26,9 @@ def seed_notices(crew: Crew) -> dict[str, Notice]:
     rumour = rooms.signal(crew.room, f"{PRIVATE} dit que l’eau est empoisonnée")
     rooms.signal(crew.room, f"{PRIVATE} a besoin d’insuline")
     held = rooms.signal(crew.room, f"Incendie chez {PRIVATE}")
-    verification_actions.claim_signal(signal=held, user=crew.phone)
-    confirmed = verification_actions.confirm_signal(signal=road, user=crew.checker, evidence=SEEN)
-    denied = verification_actions.deny_signal(signal=rumour, user=crew.checker, evidence=SEEN)
+    verification.claim_signal(signal=held, user=crew.phone)
+    confirmed = verification.confirm_signal(signal=road, user=crew.checker, evidence=SEEN)
+    denied = verification.deny_signal(signal=rumour, user=crew.checker, evidence=SEEN)
     made = {
         "road": actions.publish_notice(signal=confirmed, user=crew.press, content=CLOSED),
         "water": actions.publish_notice(signal=denied, user=crew.press, content=DENIAL),
@@ -153,7 +153,7 @@ def test_a_notice_is_written_on_its_own_page(crew: Crew, told: dict[str, Notice]
 def test_a_retracted_notice_shows_the_retraction_at_its_url(crew: Crew, told: dict[str, Notice]) -> None:
     signal = told["water"].signal
     assert signal is not None
-    verification_actions.retract_decision(signal=signal, user=crew.mayor, reason=f"{PRIVATE} s’est trompé")
+    verification.retract_decision(signal=signal, user=crew.mayor, reason=f"{PRIVATE} s’est trompé")
     page = read(reverse("crisis:notice", args=[told["water"].contribution.reference]))
     assert "Nous retirons ceci" in page and PRIVATE not in page and "Prêt à coller" not in page
     assert "Retiré à" in read(reverse("crisis:notices", args=[crew.room.situation.territory.slug]))

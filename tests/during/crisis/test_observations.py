@@ -15,10 +15,9 @@ from PIL import Image
 from boucle.during.crisis.models import Observation, Signal
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.reports import figures
-from boucle.during.crisis.signals.actions import triage
+from boucle.during.crisis.signals.actions import triage, verification
 from boucle.during.crisis.signals.reporting import actions
 from boucle.during.crisis.signals.reporting.actions import purge_photos
-from boucle.during.crisis.verification import actions as verification_actions
 from boucle.foundation.core import clock, isolation
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -220,8 +219,8 @@ def test_a_withdrawn_emergency_stays_until_somebody_has_checked(crew: Crew, verb
 
 def test_an_unsent_denial_is_replaced_by_the_confirmation(crew: Crew) -> None:
     send(crew, email="odile@example.org")
-    signal, evidence = Signal.objects.get(), verification_actions.Evidence(first_hand="team", note="Patrouille")
-    verification_actions.deny_signal(signal=signal, user=crew.checker, evidence=evidence)
-    verification_actions.retract_decision(signal=signal, user=crew.checker, reason="Erreur")
-    verification_actions.confirm_signal(signal=signal, user=crew.checker, evidence=evidence)
+    signal, evidence = Signal.objects.get(), verification.Evidence(first_hand="team", note="Patrouille")
+    verification.deny_signal(signal=signal, user=crew.checker, evidence=evidence)
+    verification.retract_decision(signal=signal, user=crew.checker, reason="Erreur")
+    verification.confirm_signal(signal=signal, user=crew.checker, evidence=evidence)
     assert [email.context["rung"] for email in OutgoingEmail.objects.filter(template="signal_checked")] == ["confirmed"]

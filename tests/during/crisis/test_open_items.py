@@ -7,9 +7,7 @@ from django.core import mail
 from django.test import Client, override_settings
 
 from boucle.during.crisis import actions as crisis_actions
-from boucle.during.crisis.closure.actions.situation import close_situation
 from boucle.during.crisis.enums import Origin
-from boucle.during.crisis.handover.queries import load_handover
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.log.actions.submission import submit_entry
 from boucle.during.crisis.models import Escalation, Signal
@@ -17,6 +15,8 @@ from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.signals.actions import ingest, triage
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
+from boucle.during.crisis.workspace.actions.closure import close_situation
+from boucle.during.crisis.workspace.queries.handover import load_handover
 from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock, sms

@@ -9,10 +9,10 @@ from django.urls import reverse
 from boucle.during.crisis.enums import FirstHand
 from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.signals import routing
+from boucle.during.crisis.signals.actions import verification
+from boucle.during.crisis.signals.actions.verification import Evidence
+from boucle.during.crisis.signals.notices import actions as notices_actions
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
-from boucle.during.crisis.verification import actions
-from boucle.during.crisis.verification.actions import Evidence
-from boucle.during.crisis.verification.notices import actions as notices_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.messages import jobs as messages_jobs
 from tests import scenes
@@ -50,15 +50,15 @@ def read_emails() -> list[str]:
 def test_a_reporter_is_notified_once_and_again_when_the_verdict_changes(crew: Crew) -> None:
     signal = report(crew)
     read_emails()
-    actions.confirm_signal(signal=signal, user=crew.checker, evidence=SEEN, answer="Le pont est fermé.")
+    verification.confirm_signal(signal=signal, user=crew.checker, evidence=SEEN, answer="Le pont est fermé.")
     (email,) = read_emails()
     assert email.startswith("Vous aviez raison") and "Le pont est fermé." in email and "/reported/" in email
     assert "Dupont" not in email
-    actions.retract_decision(signal=signal, user=crew.checker, reason="C’était le vent")
-    actions.confirm_signal(signal=signal, user=crew.checker, evidence=SEEN)
+    verification.retract_decision(signal=signal, user=crew.checker, reason="C’était le vent")
+    verification.confirm_signal(signal=signal, user=crew.checker, evidence=SEEN)
     assert read_emails() == []
-    actions.retract_decision(signal=signal, user=crew.checker, reason="C’était le vent")
-    actions.deny_signal(signal=signal, user=crew.checker, evidence=SEEN)
+    verification.retract_decision(signal=signal, user=crew.checker, reason="C’était le vent")
+    verification.deny_signal(signal=signal, user=crew.checker, evidence=SEEN)
     words = {"title": "Le pont tient", "said": "Le pont bouge"}
     notices_actions.publish_notice(signal=signal, user=crew.press, content=words)
     (corrected,) = read_emails()
@@ -73,5 +73,5 @@ def test_in_an_exercise_nobody_outside_is_emailed(crew: Crew) -> None:
     players = rooms.crew(is_exercise=True)
     played = rooms.signal(players.room, "Le pont bouge")
     Message.objects.filter(signal=signal).update(signal=played)
-    actions.confirm_signal(signal=played, user=players.checker, evidence=SEEN)
+    verification.confirm_signal(signal=played, user=players.checker, evidence=SEEN)
     assert read_emails() == []

@@ -6,7 +6,7 @@ from django.urls import reverse
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.log.actions import annotations, entries
 from boucle.during.crisis.reports import citations
-from boucle.during.crisis.verification import actions as verification_actions
+from boucle.during.crisis.signals.actions import verification
 from tests import scenes
 from tests.during.crisis.attention_helpers import receive
 from tests.during.crisis.contradictions_helpers import SEEN, publish_denial
@@ -50,8 +50,8 @@ def test_signing_checks_the_citations_again(crew, denial, is_contradicted):
 
 def test_private_words_reach_neither_a_report_nor_the_debrief_form(crew, client):
     signal = receive(crew, "Odette Le Gall est bloquée chez elle, l'eau monte", Origin.RESIDENT)
-    evidence = verification_actions.Evidence(first_hand=SEEN.first_hand, note="vu par son fils Yann")
-    verification_actions.confirm_signal(signal=signal, user=crew.mayor, evidence=evidence)
+    evidence = verification.Evidence(first_hand=SEEN.first_hand, note="vu par son fils Yann")
+    verification.confirm_signal(signal=signal, user=crew.mayor, evidence=evidence)
     for line in ("Chez Paul, digicode 4521B", "Mme Morvan refuse de partir", "La pluie faiblit"):
         entries.create_entry(room=crew.room, draft=entries.EntryDraft(line), user=crew.phone)
     confirmed, note = read(sign(quote_all(crew), crew.mayor))["changed"].text.splitlines()
@@ -71,8 +71,8 @@ def test_a_struck_entry_is_marked_once(crew):
 
 def test_a_confirmed_fact_is_offered_even_if_no_notice_was_published(crew):
     signal = receive(crew, "Brèche dans la digue", Origin.FIELD)
-    verification_actions.claim_signal(signal=signal, user=crew.mayor)
-    verification_actions.confirm_signal(signal=signal, user=crew.mayor, evidence=SEEN)
+    verification.claim_signal(signal=signal, user=crew.mayor)
+    verification.confirm_signal(signal=signal, user=crew.mayor, evidence=SEEN)
     [line] = read(quote_all(crew))["changed"].text.splitlines()
     assert "confirmé" in line and "Brèche dans la digue" in line
 

@@ -7,10 +7,10 @@ import shapely
 
 from boucle.after.lessons.debrief import report as after_action
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.reports.actions import drafts
 from boucle.during.crisis.reports.exports import pdf
 from boucle.during.crisis.shelters import exports as shelters_exports
-from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.core import clock
 from boucle.foundation.documents.responses import send_document
 from tests import scenes
@@ -28,8 +28,8 @@ def crew() -> rooms.Crew:
 
 def close_road(crew, name, *, is_public=True):
     line = shapely.LineString([(4.91, 45.73), (4.92, 45.73)])
-    draft = zones_actions.ZoneDraft(uuid4(), ZoneKind.ROAD, name, shape=line, is_drawn=True)
-    return zones_actions.create_zone(room=crew.room, user=crew.mayor, draft=draft, is_public=is_public)
+    draft = maps_actions.ZoneDraft(uuid4(), ZoneKind.ROAD, name, shape=line, is_drawn=True)
+    return maps_actions.create_zone(room=crew.room, user=crew.mayor, draft=draft, is_public=is_public)
 
 
 def read(document):
@@ -42,8 +42,8 @@ def test_the_map_shows_only_what_was_public_at_the_time_of_the_figures(crew):
     report = drafts.get_or_create_draft(room=crew.room, user=crew.mayor)
     report.sentences = {"changed": {"text": "La crue monte"}, "decided": {"text": "Évacuer à 21 h"}}
     with clock.freeze(clock.now() + timedelta(hours=1)):
-        zones_actions.publish_zone(zone=private, user=crew.mayor)
-        zones_actions.end_zone(zone=public, user=crew.mayor)
+        maps_actions.publish_zone(zone=private, user=crew.mayor)
+        maps_actions.end_zone(zone=public, user=crew.mayor)
         close_road(crew, "rue Tardive")
     text = read(pdf.build_document(report))
     assert (

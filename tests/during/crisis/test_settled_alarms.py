@@ -2,12 +2,12 @@
 
 from datetime import timedelta
 
-from boucle.during.crisis.handover import queries as handover_queries
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.open_items import ranking
 from boucle.during.crisis.people import doors
 from boucle.during.crisis.signals.actions import triage
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
+from boucle.during.crisis.workspace.queries import handover
 from boucle.foundation.core import clock
 from tests import scenes
 from tests.during.crisis.news import helpers
@@ -32,7 +32,7 @@ def open_page(crew, name):
 
 
 def list_rows(crew):
-    groups = handover_queries.load_handover(crew.room).groups
+    groups = handover.load_handover(crew.room).groups
     return [row for row in ranking.rank_items(groups) if row.stored.case_id]
 
 

@@ -12,16 +12,16 @@ from boucle.before.town.enums import Content
 from boucle.commons.moderation.actions import close, review
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.actions import publication
-from boucle.during.crisis.board import debrief
-from boucle.during.crisis.closure.actions import situation as closure
 from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.models import Commitment, PublicAlert, RegisterAccess, Shelter, Stay
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.reports import figures, people
 from boucle.during.crisis.reports.actions import drafts, emails
 from boucle.during.crisis.reports.exports import edxl, pdf
-from boucle.during.crisis.resources.queries import list_stocks
 from boucle.during.crisis.shelters.queries import count_received, list_public_shelters
+from boucle.during.crisis.teams.stocks import list_stocks
+from boucle.during.crisis.workspace import debrief
+from boucle.during.crisis.workspace.actions import closure
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions

@@ -15,8 +15,8 @@ from boucle.during.crisis.reports.actions import drafts
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.shelters.queries import list_unopened_refuges
 from boucle.during.crisis.signals.actions import ingest, triage
-from boucle.during.crisis.team.actions import members
-from boucle.during.crisis.team.engine import Act, matches
+from boucle.during.crisis.teams.actions import members
+from boucle.during.crisis.teams.engine import Act, matches
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.enums import Outcome
 from boucle.during.mutual_aid.models import RegisterAccess, RegisteredPerson

@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from boucle.during.crisis.enums import VerificationLevel
 from boucle.during.crisis.models import Message, Signal
-from boucle.during.crisis.verification import actions
+from boucle.during.crisis.signals.actions import verification
 from boucle.foundation.accounts.models import User
 from tests import scenes
 from tests.factories import rooms
@@ -81,8 +81,8 @@ def test_query_count_does_not_grow_with_the_history(crew: Crew, bridge: Signal, 
     with CaptureQueriesContext(connection) as before:
         client.get(address)
     for _turn in range(3):
-        actions.claim_signal(signal=bridge, user=crew.phone)
-        actions.release_signal(signal=bridge, user=crew.phone)
+        verification.claim_signal(signal=bridge, user=crew.phone)
+        verification.release_signal(signal=bridge, user=crew.phone)
     with CaptureQueriesContext(connection) as after:
         client.get(address)
     assert len(after) == len(before)

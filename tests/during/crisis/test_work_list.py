@@ -5,8 +5,8 @@ from django.urls import reverse
 
 from boucle.during.crisis.enums import MessageCategory, Urgency, VerificationLevel
 from boucle.during.crisis.models import Signal
-from boucle.during.crisis.open_items.views import MAX_QUOTED, PAGE_SIZE
 from boucle.during.crisis.signals.actions import triage
+from boucle.during.crisis.workspace.views.open_items import MAX_QUOTED, PAGE_SIZE
 from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock

@@ -11,12 +11,12 @@ from boucle.before.dominos.power_cut import actions as power_cut_actions
 from boucle.before.town.enums import Content
 from boucle.commons.moderation.actions import close
 from boucle.during.crisis.alerts.actions import outdated, publication
-from boucle.during.crisis.closure import queries as closure_queries
-from boucle.during.crisis.closure.actions import situation as closure_actions
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.maps.engine import shapes
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import AlertSubscriber, Notice, PublicAlert, Zone
-from boucle.during.crisis.zones import actions as zones_actions
-from boucle.during.crisis.zones.impact import Impact
+from boucle.during.crisis.workspace.actions import closure
+from boucle.during.crisis.workspace.queries import closure as closure_queries
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.enums import Outcome
 from boucle.during.mutual_aid.models import Campaign, RegisterAccess, RegisteredPerson
@@ -165,7 +165,7 @@ def test_reopening_a_road_asks_to_update_the_alert_that_names_it(client, crew):
     draft = publication.AlertDraft(uuid4(), [text], clock.now(), clock.now() + timedelta(hours=3), event="flood")
     alert = publication.create_alert(room=crew.room, user=crew.press, draft=draft)
     alert = publication.approve_alert(alert=alert, user=crew.mayor)
-    zones_actions.end_zone(zone=Zone.objects.get(), user=crew.mayor)
+    maps_actions.end_zone(zone=Zone.objects.get(), user=crew.mayor)
     [question] = outdated.list_open_questions(alert)
     assert question.priority and "toujours publiée" in question.text
     publication.cancel_alert(alert=alert, user=crew.mayor, reason="Route rouverte")
@@ -208,8 +208,8 @@ def test_closing_ends_only_the_chosen_zones_and_the_others_can_be_ended_later(cl
     first, second = Zone.objects.all()
     situation = crew.room.situation
     assert len(closure_queries.load_open_inventory(crew.room).notices) == 2
-    choices = closure_actions.ClosingChoices(notice_ids=frozenset({first.notice_id}))
-    situation = closure_actions.close_situation(situation=situation, user=crew.mayor, choices=choices)
+    choices = closure.ClosingChoices(notice_ids=frozenset({first.notice_id}))
+    situation = closure.close_situation(situation=situation, user=crew.mayor, choices=choices)
     close.process_closing(situation=situation)
     assert [notice.zone for notice in Notice.objects.published()] == [second]
     assert Zone.objects.get(ended_at=None) == second

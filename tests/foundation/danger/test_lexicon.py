@@ -4,11 +4,12 @@ import re
 
 import pytest
 
+from benchmarks.training.danger import FOLDER
 from boucle.foundation.danger.engine import lexicon
 
 
 def test_factored_patterns_find_the_same_concepts(monkeypatch):
-    files = [lexicon.SOURCE, *lexicon.SOURCE.parent.glob("training/*.csv")]
+    files = [lexicon.SOURCE, *FOLDER.glob("*.csv")]
     texts = [lexicon.normalize(line) for file in files for line in file.read_text("utf-8").splitlines()]
     found = list(map(lexicon.find_concepts, texts))
     monkeypatch.setattr(lexicon, "_factor", "|".join)

@@ -5,18 +5,19 @@ import numpy as np
 import pytest
 from sklearn.metrics import roc_auc_score
 
-from boucle.foundation.danger.engine import builtin, evaluation, lexicon, passages, training
+from benchmarks.training import danger
+from boucle.foundation.danger.engine import builtin, evaluation, lexicon, passages
 from tests.conftest import SHARED
 
 
 def list_training_messages() -> list[str]:
-    samples = [sample for path in training.FOLDER.glob("*.csv") for sample in evaluation.load_samples(path)]
+    samples = [sample for path in danger.FOLDER.glob("*.csv") for sample in evaluation.load_samples(path)]
     return [lexicon.normalize(sample.message).replace(" .", "") for sample in samples]
 
 
 def test_the_shipped_weights_are_those_of_the_shipped_messages_and_lexicon() -> None:
-    corpus = training.load_corpus()
-    trained = training.train_builtin(corpus)
+    corpus = danger.load_corpus()
+    trained = danger.train_builtin(corpus)
     with np.load(builtin.WEIGHTS) as stored:
         assert np.abs(stored["weights"] - trained.weights).max() < 0.02, "run: python -m benchmarks.danger --help"
         assert float(stored["bias"]) == pytest.approx(trained.bias, abs=0.05)

@@ -7,7 +7,7 @@ import pytest
 from boucle.before.dominos.engine import reading
 from boucle.before.town.importing import engine, row_parser
 from boucle.commons.opendata.engine import column_content, drafts, mapping
-from boucle.during.crisis.subscribers import consent, rows
+from boucle.during.crisis.alerts.subscribers import consent, rows
 from boucle.during.mutual_aid.register import parser
 from boucle.foundation import files
 from tests.factories import panels

@@ -12,6 +12,7 @@ from boucle.before.town.enums import Content
 from boucle.before.town.records.actions import editing
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import StatusSource
+from boucle.during.crisis.alerts.subscribers.actions import subscriptions
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Signal, Stay
 from boucle.during.crisis.reports.actions import readers
@@ -20,8 +21,7 @@ from boucle.during.crisis.signals import routing
 from boucle.during.crisis.signals.actions import outcomes, triage
 from boucle.during.crisis.signals.queries import select_cases
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
-from boucle.during.crisis.subscribers.actions import subscriptions
-from boucle.during.crisis.team.actions import members
+from boucle.during.crisis.teams.actions import members
 from boucle.during.initiatives.actions import visitors
 from boucle.during.initiatives.models import PendingProposal
 from boucle.during.mutual_aid.calls import actions as calls_actions

@@ -7,9 +7,9 @@ import pytest
 from django.urls import reverse
 
 from boucle.during.cases.models import Case
-from boucle.during.crisis.closure.actions import situation as closure
 from boucle.during.crisis.models import AlertSubscriber, LogEntry, Message
 from boucle.during.crisis.signals.actions import triage
+from boucle.during.crisis.workspace.actions import closure
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.enums import Outcome
 from boucle.during.mutual_aid.models import RegisteredPerson

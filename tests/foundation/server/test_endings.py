@@ -8,10 +8,10 @@ from django.core.management import call_command
 
 from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.models import ApiKey
+from boucle.during.crisis.alerts.subscribers.actions import subscriptions
+from boucle.during.crisis.alerts.subscribers.queries import has_unsubscribed
 from boucle.during.crisis.models import AlertSubscriber, LogEntry, Team
-from boucle.during.crisis.subscribers.actions import subscriptions
-from boucle.during.crisis.subscribers.queries import has_unsubscribed
-from boucle.during.crisis.team.actions import teams
+from boucle.during.crisis.teams.actions import teams
 from boucle.during.mutual_aid.circles import actions as circles_actions
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts.enums import Right

@@ -7,9 +7,9 @@ import shapely
 
 from boucle.before.town.enums import Content
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import Shelter, Zone
 from boucle.during.crisis.shelters.actions import opening, register
-from boucle.during.crisis.zones import actions as zones
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -28,8 +28,8 @@ class Flood:
 
 
 def add_zone(crew, kind, where, shape, *, is_public=True):
-    draft = zones.ZoneDraft(uuid.uuid4(), kind, where, shape=shape, is_drawn=True)
-    return zones.create_zone(room=crew.room, user=crew.mayor, draft=draft, is_public=is_public)
+    draft = maps_actions.ZoneDraft(uuid.uuid4(), kind, where, shape=shape, is_drawn=True)
+    return maps_actions.create_zone(room=crew.room, user=crew.mayor, draft=draft, is_public=is_public)
 
 
 def add_shelter(crew, name):

@@ -7,8 +7,8 @@ import json
 import pytest
 from python_calamine import CalamineWorkbook
 
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.shelters.actions import opening
-from boucle.during.crisis.zones import actions as zones
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.actions import bump_revision
 from boucle.site.catalogue.exports import files
@@ -34,7 +34,7 @@ def test_only_what_is_public_and_in_force_is_listed(flood, client):
     assert [row["kind"] for row in read(client, flood, "closures")] == ["road", "flood"]
     assert [row["name"] for row in read(client, flood, "resources")] == ["École"]
 
-    zones.end_zone(zone=flood.road, user=flood.crew.mayor)
+    maps_actions.end_zone(zone=flood.road, user=flood.crew.mayor)
     opening.close_shelter(shelter=flood.shelter, user=flood.crew.mayor, departing=3)
     search.work()
     assert read(client, flood, "shelters") == []

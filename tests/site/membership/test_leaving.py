@@ -11,8 +11,8 @@ from django.urls import reverse
 
 from boucle.before.town.models import Equipment, Finding, Role
 from boucle.during.crisis import actions as crisis_actions
+from boucle.during.crisis.alerts.subscribers.actions import dispatch, subscriptions
 from boucle.during.crisis.models import AlertSubscriber
-from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.accounts import rules
 from boucle.foundation.accounts.enums import Access, Right

@@ -14,11 +14,11 @@ from django.utils.translation import pgettext
 from boucle.after.lessons.debrief import emergencies, people, queries, shortfalls
 from boucle.after.lessons.models import Change, Decision
 from boucle.before.plans.notes.tasks import queries as task_queries
-from boucle.during.crisis.board import debrief as board_debrief
 from boucle.during.crisis.enums import EntryKind, Priority
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.reports import crisis_map, sections
+from boucle.during.crisis.workspace import debrief as workspace_debrief
 from boucle.foundation.core import clock, viewer
 from boucle.foundation.documents.blocks import (
     Document,
@@ -101,7 +101,7 @@ def _iter_findings(situation: Situation) -> Iterator[Part]:
 def _build_people(room: Room) -> Part:
     rows = [
         [str(fact.what), f"{formats.number_format(round(fact.figure, 1))} {fact.unit}".strip()]
-        for fact in (*board_debrief.list_people_facts(room), *board_debrief.list_shelter_facts(room))
+        for fact in (*workspace_debrief.list_people_facts(room), *workspace_debrief.list_shelter_facts(room))
         if fact.figure is not None
     ]
     return _build_table(_("Human impact"), {_("Indicator"): 3, _("Value"): 1}, rows)

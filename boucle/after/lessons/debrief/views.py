@@ -14,12 +14,12 @@ from boucle.before.plans.activation.forms import DebriefForm
 from boucle.before.plans.activation.views.activations import build_debrief_context
 from boucle.before.plans.models import Activation, Debrief
 from boucle.during.cases.models import Case
-from boucle.during.crisis.board.debrief import build_delay_context
 from boucle.during.crisis.models import SituationReport
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.reports import privacy
 from boucle.during.crisis.signals import privacy as signals_privacy
 from boucle.during.crisis.views import RoomContext, build_room_renderer, render_room, room_view
+from boucle.during.crisis.workspace.debrief import build_delay_context
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import form_pages
 from boucle.foundation.core.fields import FlagField, LineField, TextField

@@ -17,10 +17,10 @@ from boucle.during.cases.models import Case
 from boucle.during.cases.queries import IS_NAMED
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Team, Zone
 from boucle.during.crisis.orders import addresses
-from boucle.during.crisis.team.actions import teams
-from boucle.during.crisis.zones.impact import Impact
+from boucle.during.crisis.teams.actions import teams
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_insert

@@ -17,7 +17,7 @@ from django.utils.translation import gettext_lazy
 from boucle.during.crisis.alerts.queries import REMINDER_LEAD, SENT_SUCCESSORS
 from boucle.during.crisis.enums import CapMessageType, VerificationLevel
 from boucle.during.crisis.models import Check, Notice, PublicAlert, Signal, SituationReport, Zone
-from boucle.during.crisis.verification.notices import queries as notices_queries
+from boucle.during.crisis.signals.notices import queries as notices_queries
 from boucle.foundation.core.open_items import Words, if_past
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution

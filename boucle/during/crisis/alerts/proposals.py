@@ -11,10 +11,10 @@ from boucle.during.crisis.alerts import evacuations, initial_data, queries
 from boucle.during.crisis.alerts.engine import phrases, responses
 from boucle.during.crisis.enums import CapMessageType, ZoneKind
 from boucle.during.crisis.maps import areas as maps_areas
+from boucle.during.crisis.maps.drafts import ZoneDraft, build_zone
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import PublicAlert, Room, Zone
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.zones.drafts import ZoneDraft, build_zone
 from boucle.foundation.core import ids
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.situations.models import Situation

@@ -6,9 +6,9 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.alerts import proposals
 from boucle.during.crisis.enums import CapMessageType
+from boucle.during.crisis.maps.drafts import build_zone
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import PublicAlert
-from boucle.during.crisis.zones.drafts import build_zone
-from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import GroupAccess

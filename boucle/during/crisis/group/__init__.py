@@ -1,1 +1,1 @@
-"""One event in several communes: their rooms as their group sees them, and the emergencies that reach it."""
+"""One event in several rooms: what a group sees of its communes, and what rooms pass to each other."""

@@ -9,11 +9,11 @@ from datetime import timedelta
 
 from django.db.models import Q, QuerySet
 
+from boucle.during.crisis.group import transfers
 from boucle.during.crisis.models import Escalation, Message, Signal
 from boucle.during.crisis.models.transfers import Item
 from boucle.during.crisis.open_items import queries as open_items_queries
 from boucle.during.crisis.open_items import ranking, worklist
-from boucle.during.crisis.transfers import queries as transfers_queries
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
@@ -39,7 +39,7 @@ class Escalated:
 
     def find_record(self) -> Item | None:
         kind, _colon, pk = self.item.key.partition(":")
-        return transfers_queries.find_item(kind, int(pk)) if pk.isdecimal() else None
+        return transfers.find_item(kind, int(pk)) if pk.isdecimal() else None
 
     def select_messages(self, signal: Signal) -> QuerySet[Message]:
         """A group's signal may also hold the messages of other communes, which this one may not read."""
@@ -49,8 +49,8 @@ class Escalated:
     def list_texts(self) -> list[str]:
         record = self.find_record()
         if isinstance(record, Signal):
-            return list(self.select_messages(record).values_list("text", flat=True)[: transfers_queries.MAX_TEXTS])
-        return transfers_queries.list_texts(record) if record else []
+            return list(self.select_messages(record).values_list("text", flat=True)[: transfers.MAX_TEXTS])
+        return transfers.list_texts(record) if record else []
 
 
 def list_escalated(user: User) -> list[Escalated]:

@@ -1,22 +1,23 @@
-"""The communes of a group's crisis, and the emergencies that reach the group."""
+"""The communes of a group's crisis, and the items that pass between rooms."""
 
 from typing import Any
 
 from django import forms
 from django.core.exceptions import PermissionDenied
 from django.db.models import Q
-from django.http import HttpRequest, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.during.crisis import queries as crisis_queries
 from boucle.during.crisis import rules
-from boucle.during.crisis.group import actions, escalated, queries
+from boucle.during.crisis.enums import TransferOutcome
+from boucle.during.crisis.group import actions, escalated, queries, transfers
 from boucle.during.crisis.maps import places
 from boucle.during.crisis.open_items.actions import readings
-from boucle.during.crisis.transfers import actions as transfers_actions
-from boucle.during.crisis.transfers import queries as transfers_queries
-from boucle.during.crisis.views import build_page_context, get_room_context, staff_view
+from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, room_view, staff_view
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Post, Right
@@ -30,6 +31,8 @@ from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.enums import GroupAccess, Level
 
 MAX_ESCALATED = 20  # on one page; each is logged as read
+
+KEEP = "keep"
 
 
 def list_open_rooms(user: accounts_queries.AnyUser, event: queries.Event) -> set[int]:
@@ -86,7 +89,7 @@ def escalated_list(request: HttpRequest) -> HttpResponseBase:
         crisis = crises.filter(pk=data["crisis"]).first()
         if record is None or crisis is None:
             raise NotAllowedError(_("This can no longer be passed to that crisis room."))
-        return transfers_queries.describe(transfers_actions.take_over(item=record, situation=crisis, user=user)).url
+        return transfers.describe(actions.take_over(item=record, situation=crisis, user=user)).url
 
     return form_page(
         request,
@@ -107,7 +110,88 @@ def _read(each: escalated.Escalated, user: User) -> dict[str, Any]:
         "escalated": each,
         "person": readings.read_person(each.item, user),
         "texts": each.list_texts(),
-        "is_movable": record is not None and transfers_queries.describe(record).is_movable,
+        "is_movable": record is not None and transfers.describe(record).is_movable,
         "callers": actions.read_callers(escalated=each, user=user),
         "staff": [member for rank in staff for member in rank],
     }
+
+
+class DestinationForm(forms.Form):
+    to = forms.ChoiceField(
+        label=gettext_lazy("Crisis room"),
+        widget=forms.RadioSelect,
+        error_messages={"required": gettext_lazy("Choose one of these answers.")},
+    )
+
+    def __init__(self, *args: Any, choices: list[tuple[str, str]], **options: Any) -> None:
+        super().__init__(*args, **options)
+        field = self.fields["to"]
+        assert isinstance(field, forms.ChoiceField)
+        field.choices = choices
+
+
+class AnswerForm(forms.Form):
+    do = forms.ChoiceField(choices=[(each, each) for each in (TransferOutcome.ACCEPTED, TransferOutcome.DECLINED)])
+
+
+@staff_view("GET", "POST")
+def pass_on(request: HttpRequest, kind: str, number: int) -> HttpResponseBase:
+    """Offer a signal, a request for help or a person to another crisis room, or take the offer back."""
+    item = transfers.find_item(kind, number)
+    if item is None:
+        raise Http404
+    held = transfers.describe(item)
+    current_user.check_room_right(request, held.territory.pk)
+    layout.set_page_context(request, held.territory, held.situation)
+    user = current_user.get_member(request)
+    destinations = {str(each.pk): each for each in transfers.select_destinations(held)}
+    choices = [(key, each.located_name) for key, each in destinations.items()]
+    if transfers.select_waiting().filter(transfers.match_item(item)).exists():
+        choices.append((KEEP, _("None: keep it here")))
+
+    def save(data: dict[str, Any]) -> None:
+        if data["to"] == KEEP:
+            actions.withdraw(item=item, user=user)
+        else:
+            actions.pass_on(item=item, to=destinations[data["to"]], user=user)
+
+    return form_page(
+        request,
+        DestinationForm,
+        form_options={"choices": choices},
+        save=save,
+        next_url=held.url,
+        template="crisis/transfers/pass_on.html",
+        title=_("Pass to another crisis room"),
+        lede=_("It stays yours until they accept it."),
+        cancel_url=held.url,
+        held=held,
+        has_choices=bool(choices),
+    )
+
+
+@room_view("GET", "POST")
+def transfer_detail(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
+    """Read what is offered to this room, and accept or decline it."""
+    transfer = get_object_or_404(ctx.room.transfers, pk=pk)
+    is_waiting = transfers.select_waiting().filter(pk=pk).exists()
+
+    def answer(data: dict[str, Any]) -> str:
+        if data["do"] == TransferOutcome.ACCEPTED:
+            return transfers.describe(actions.accept(transfer=transfer, user=ctx.user)).url
+        actions.decline(transfer=transfer, user=ctx.user)
+        return reverse("crisis:board", args=[ctx.room.pk])
+
+    return form_page(
+        request,
+        AnswerForm,
+        save=answer,
+        next_url=lambda url: url,
+        success=_("Your answer is recorded."),
+        template="crisis/transfers/transfer.html",
+        transfer=transfer,
+        is_waiting=is_waiting,
+        held=transfers.describe(transfer.item),
+        texts=transfers.list_texts(transfer.item) if is_waiting else [],
+        **build_page_context(ctx),
+    )

@@ -1,1 +1,1 @@
-"""The geometry, streets and drawn maps that zones, alerts and the overview share."""
+"""The operational map: zones, their geometry and their impact."""

@@ -10,7 +10,7 @@ from boucle.during.crisis.enums import RequestStepKind
 from boucle.during.crisis.models import NeighbourSite
 from boucle.during.crisis.models.neighbour_sites import REQUEST_TYPES
 from boucle.during.crisis.neighbour_sites import engine
-from boucle.during.crisis.resources.forms import MAX_QUANTITY
+from boucle.during.crisis.teams.forms import MAX_QUANTITY
 from boucle.foundation.core import http_client
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import IdField, LineField, PhoneField

@@ -13,7 +13,7 @@ from boucle.before.town.records import offers
 from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.models.neighbour_sites import PLACES
 from boucle.during.crisis.queries import find_lending_group
-from boucle.during.crisis.resources import queries as resources_queries
+from boucle.during.crisis.teams import stocks as teams_stocks
 from boucle.foundation.core import stored_labels, tiles
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories.enums import Level
@@ -44,7 +44,7 @@ def list_offers(territory: Territory, *, is_played: bool, is_for_places: bool) -
         usable = presets.select_usable_entries(Refuge, territory).values("pk")
         found = count_free([], list(offers.select_offered_refuges(group).exclude(pk__in=usable)), is_played=is_played)
     else:
-        own = resources_queries.select_usable_means(territory).values("pk")
+        own = teams_stocks.select_usable_means(territory).values("pk")
         found = count_free(list(offers.select_offered_means(group).exclude(pk__in=own)), [], is_played=is_played)
     return rank(found, territory)
 
@@ -78,7 +78,7 @@ def get_free(record: Equipment | Refuge, *, is_played: bool) -> int | None:
 
 
 def count_free(means: Sequence[Equipment], refuges: Sequence[Refuge], *, is_played: bool) -> list[Offer]:
-    stocks = resources_queries.list_owner_stocks(means, is_played=is_played)
+    stocks = teams_stocks.list_owner_stocks(means, is_played=is_played)
     taken: Counter[int | None] = Counter()
     for shelter in list_open_shelters(refuges, is_played=is_played):
         is_reserved = shelter.is_lent or shelter.is_declared_full

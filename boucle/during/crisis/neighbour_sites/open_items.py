@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy
 from boucle.during.crisis.enums import RequestStepKind as Step
 from boucle.during.crisis.models import RequestStep, ResourceRequest
 from boucle.during.crisis.neighbour_sites import queries
-from boucle.during.crisis.resources.queries import match_in_play
+from boucle.during.crisis.teams.stocks import match_in_play
 from boucle.foundation.core.open_items import Words
 from boucle.foundation.open_items.enums import Tab
 from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns

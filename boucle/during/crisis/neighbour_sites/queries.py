@@ -11,8 +11,8 @@ from boucle.during.crisis.enums import CapStatus
 from boucle.during.crisis.enums import RequestStepKind as Kind
 from boucle.during.crisis.models import ExternalAlert, NeighbourSite, RequestStep, ResourceRequest, Room
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.resources.queries import match_in_play
 from boucle.during.crisis.sources import queries as sources_queries
+from boucle.during.crisis.teams.stocks import match_in_play
 from boucle.foundation.core import clock, http_errors
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory

@@ -8,8 +8,8 @@ from boucle.during.cases import queries
 from boucle.during.cases.enums import Instruction
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Zone
-from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import fast_select, text
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation

@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from boucle.during.crisis.alerts import proposals
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.maps import places
+from boucle.during.crisis.maps.drafts import build_zone
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import PublicAlert, Shelter, Zone
 from boucle.during.crisis.shelters.queries import select_exposed
-from boucle.during.crisis.zones.drafts import build_zone
-from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.addresses.values import Stretch
 

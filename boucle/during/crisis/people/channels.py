@@ -12,11 +12,11 @@ from boucle.during.cases.queries import match_group, select_history
 from boucle.during.crisis.alerts.display import AlertText, build_alert_texts
 from boucle.during.crisis.alerts.queries import find_order_alert
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import PublicAlert, Shelter, Stay
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.people.queries import select_alert_calls
 from boucle.during.crisis.shelters.queries import list_available, select_confined_cases
-from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.callees import read_case, select_callees
 from boucle.during.mutual_aid.queries.needs import select_open_needs

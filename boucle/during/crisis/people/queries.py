@@ -7,8 +7,8 @@ from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts.queries import select_to_pass_on
+from boucle.during.crisis.alerts.subscribers.queries import select_waiting_calls
 from boucle.during.crisis.models import AlertCall
-from boucle.during.crisis.subscribers.queries import select_waiting_calls
 from boucle.foundation.situations.models import Situation
 
 

@@ -1,1 +1,1 @@
-"""Incoming messages, their grouping into signals (one per reported event), and the triage queue."""
+"""Incoming messages: classified, grouped into signals, verified, and published as notices."""

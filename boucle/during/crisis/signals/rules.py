@@ -1,9 +1,17 @@
-"""Preconditions for changing a signal."""
+"""Preconditions for changing or verifying a signal."""
+
+from collections.abc import Collection
 
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.models import Signal
-from boucle.during.crisis.signals.queries import is_claimed
+from boucle.during.crisis.signals.engine import independence
+from boucle.during.crisis.signals.queries import (
+    DECIDED_LEVELS,
+    MIN_INDEPENDENT_SOURCES,
+    is_claimed,
+    map_messages_to_sources,
+)
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import formatting
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -31,3 +39,36 @@ def check_not_claimed_by_other(signal: Signal, user: User) -> None:
 def check_not_merged(signal: Signal) -> None:
     if signal.merged_into_id is not None:
         raise NotAllowedError(_("This signal was merged with another: open that one."))
+
+
+def check_undecided(signal: Signal) -> None:
+    if signal.verification_level in DECIDED_LEVELS:
+        raise NotAllowedError(
+            _("This signal is %(rung)s. If this is wrong, first reverse the decision and give the reason.")
+            % {"rung": signal.get_verification_level_display()}
+        )
+
+
+def get_unverified_error() -> str:
+    return _("Only what was checked becomes public: confirm or deny the signal first.")
+
+
+def _format_missing_evidence(source_count: int, *, has_witness: bool) -> str:
+    """Return a message that explains what evidence is missing to confirm a signal, or "" if there is enough."""
+    if has_witness or source_count >= MIN_INDEPENDENT_SOURCES:
+        return ""
+    if source_count == 1:
+        return _(
+            "A second independent source is needed: tick a message from a different origin, or enter a first-hand "
+            "source."
+        )
+    return _("Tick two messages from independent sources, or enter a first-hand source.")
+
+
+def check_enough_evidence(signal: Signal, messages: Collection[int], *, has_witness: bool) -> None:
+    """Raise NotAllowedError unless there are enough independent sources or a first-hand one (`has_witness`)."""
+    missing = _format_missing_evidence(
+        independence.count_sources(map_messages_to_sources(signal), messages), has_witness=has_witness
+    )
+    if missing:
+        raise NotAllowedError(missing)

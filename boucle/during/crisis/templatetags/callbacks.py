@@ -4,7 +4,7 @@ from django import template
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.news.actions.callbacks import load_and_log_callbacks
+from boucle.during.crisis.people.actions.callbacks import load_and_log_callbacks
 
 register = template.Library()
 

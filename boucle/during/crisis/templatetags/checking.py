@@ -3,7 +3,7 @@
 from django import template
 
 from boucle.during.crisis.models import Notice, Signal
-from boucle.during.crisis.verification import queries
+from boucle.during.crisis.signals import queries
 from boucle.foundation.accounts.models import User
 
 register = template.Library()

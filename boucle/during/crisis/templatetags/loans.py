@@ -13,12 +13,12 @@ from boucle.before.town.models import Refuge
 from boucle.during.crisis import rules
 from boucle.during.crisis.enums import RequestStepKind as Kind
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import ResourceRequest, Room, Zone
 from boucle.during.crisis.models.neighbour_sites import PLACES
 from boucle.during.crisis.neighbour_sites import offers, queries
 from boucle.during.crisis.queries import find_lending_group, is_exercise
 from boucle.during.crisis.shelters import queries as shelters_queries
-from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import formatting

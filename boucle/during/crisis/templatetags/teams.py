@@ -13,8 +13,8 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Room, Signal
-from boucle.during.crisis.team import queries
-from boucle.during.crisis.team.forms import SendTeamForm, SendToPlaceForm
+from boucle.during.crisis.teams import queries
+from boucle.during.crisis.teams.forms import SendTeamForm, SendToPlaceForm
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules

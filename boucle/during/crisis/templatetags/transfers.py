@@ -5,9 +5,9 @@ from typing import Any
 from django import template
 from django.urls import reverse
 
+from boucle.during.crisis.group import transfers as group_transfers
 from boucle.during.crisis.models import Transfer
 from boucle.during.crisis.models.transfers import Item
-from boucle.during.crisis.transfers import queries
 
 register = template.Library()
 
@@ -15,15 +15,17 @@ register = template.Library()
 @register.simple_tag
 def pass_on_url(item: Item) -> str:
     """Return the URL of the form, or "" if no other room could take the item."""
-    if not queries.select_destinations(queries.describe(item)).exists():
+    if not group_transfers.select_destinations(group_transfers.describe(item)).exists():
         return ""
     return _build_url(item)
 
 
 @register.inclusion_tag("crisis/transfers/status.html")
 def transfer_status(item: Item) -> dict[str, Any]:
-    transfers = list(Transfer.objects.filter(queries.match_item(item)).select_related("room__situation__territory"))
-    if not transfers or not queries.describe(item).is_movable:
+    transfers = list(
+        Transfer.objects.filter(group_transfers.match_item(item)).select_related("room__situation__territory")
+    )
+    if not transfers or not group_transfers.describe(item).is_movable:
         return {}
     waiting = [each for each in transfers if each.ended_at is None and not each.room.situation.is_closed]
     return {
@@ -34,4 +36,4 @@ def transfer_status(item: Item) -> dict[str, Any]:
 
 
 def _build_url(item: Item) -> str:
-    return reverse("crisis:pass_on", args=[queries.get_kind(item), item.pk])
+    return reverse("crisis:pass_on", args=[group_transfers.get_kind(item), item.pk])

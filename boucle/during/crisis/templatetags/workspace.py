@@ -9,9 +9,9 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts import approvers
 from boucle.during.crisis.models import PublicAlert, Room
-from boucle.during.crisis.team import queries as team_queries
-from boucle.during.crisis.team.forms import TaskForm
-from boucle.during.crisis.workspace import queries as workspace_queries
+from boucle.during.crisis.teams import queries as teams_queries
+from boucle.during.crisis.teams.forms import TaskForm
+from boucle.during.crisis.workspace.queries import start
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
@@ -29,7 +29,7 @@ register = template.Library()
 
 @register.inclusion_tag("crisis/team/new_task.html")
 def new_task_form(situation: Situation, form: BaseForm | None) -> dict[str, Any]:
-    roles = team_queries.list_roles(actions.get_or_create_room(situation))
+    roles = teams_queries.list_roles(actions.get_or_create_room(situation))
     return {"situation": situation, "form": form or TaskForm(), "roles": roles}
 
 
@@ -52,12 +52,12 @@ def start_buttons(user: User, has_menu: bool = False) -> dict[str, Any]:
 @register.inclusion_tag("crisis/workspace/home_buttons.html")
 def home_buttons(user: User) -> dict[str, Any]:
     """Open the crisis under way, or else start one."""
-    return {"territories": _list_coordinated(user), "crisis": workspace_queries.find_own_crisis(user)}
+    return {"territories": _list_coordinated(user), "crisis": start.find_own_crisis(user)}
 
 
 @register.inclusion_tag("crisis/team/task_messages.html")
 def signal_messages(task: Task) -> dict[str, list[str]]:
-    return {"texts": team_queries.list_task_messages(task) if task.situation_id and task.is_open else []}
+    return {"texts": teams_queries.list_task_messages(task) if task.situation_id and task.is_open else []}
 
 
 @register.simple_tag

@@ -3,7 +3,6 @@
 from django.urls import path
 
 from boucle.during.crisis import views
-from boucle.during.crisis.handover import views as handover_views
 from boucle.during.crisis.urls import (
     alerts,
     board,
@@ -23,6 +22,7 @@ from boucle.during.crisis.urls import (
     workspace,
     zones,
 )
+from boucle.during.crisis.workspace.views import handover as handover_views
 
 app_name = "crisis"
 

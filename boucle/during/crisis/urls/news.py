@@ -2,13 +2,13 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.news.views import residents, staff
+from boucle.during.crisis.people.views import resident_news, staff_news
 
 patterns: list[URLPattern] = [
-    path("room/<int:number>/signals/call/", staff.record_call, name="call"),
-    path("room/<int:number>/people/add/", staff.add_case, name="add_party"),
+    path("room/<int:number>/signals/call/", staff_news.record_call, name="call"),
+    path("room/<int:number>/people/add/", staff_news.add_case, name="add_party"),
 ]
 public_patterns: list[URLPattern] = [
-    path("t/<slug:slug>/report/", residents.report, name="report_signal"),
-    path("t/<slug:slug>/evacuation/", residents.declare, name="declare"),
+    path("t/<slug:slug>/report/", resident_news.report, name="report_signal"),
+    path("t/<slug:slug>/evacuation/", resident_news.declare, name="declare"),
 ]

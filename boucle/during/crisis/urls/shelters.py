@@ -2,8 +2,8 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.resources.views import resource_list
 from boucle.during.crisis.shelters.views import register, shelters
+from boucle.during.crisis.teams.views.resources import resource_list
 
 patterns: list[URLPattern] = [
     path("room/<int:number>/shelters/", shelters.shelter_list, name="shelters"),

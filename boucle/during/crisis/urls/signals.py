@@ -2,17 +2,16 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.classification import views as classification_views
-from boucle.during.crisis.open_items.views import work_list
 from boucle.during.crisis.signals.reporting.views import PAGES
-from boucle.during.crisis.signals.views import pages, triage
+from boucle.during.crisis.signals.views import accuracy, pages, triage
+from boucle.during.crisis.workspace.views.open_items import work_list
 
 patterns: list[URLPattern] = [
     path("room/<int:number>/signals/", work_list, name="signals"),
     path("room/<int:number>/signals/<int:signal>/", pages.signal_detail, name="signal"),
     path("room/<int:number>/signals/<int:signal>/sort/", triage.triage_signal, name="sort_signal"),
     path("room/<int:number>/signals/<int:signal>/do/", triage.act_on_signal, name="act_on_signal"),
-    path("room/<int:number>/signals/quality/", classification_views.classifier_quality, name="reading_quality"),
+    path("room/<int:number>/signals/quality/", accuracy.classifier_quality, name="reading_quality"),
     path("room/<int:number>/signals/photo/<int:message>/", pages.message_photo, name="photo"),
 ]
 public_patterns: list[URLPattern] = [

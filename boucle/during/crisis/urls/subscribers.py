@@ -2,8 +2,8 @@
 
 from django.urls import URLPattern, path
 
+from boucle.during.crisis.alerts.subscribers.views import public, staff
 from boucle.during.crisis.people.views import calls
-from boucle.during.crisis.subscribers.views import public, staff
 from boucle.foundation.offline import views as offline_views
 
 patterns: list[URLPattern] = [

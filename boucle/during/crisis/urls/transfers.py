@@ -2,7 +2,7 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.transfers import views
+from boucle.during.crisis.group import views
 
 patterns: list[URLPattern] = [
     path("rooms/pass-on/<slug:kind>/<int:number>/", views.pass_on, name="pass_on"),

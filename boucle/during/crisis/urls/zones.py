@@ -2,7 +2,7 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.zones import views
+from boucle.during.crisis.maps import views
 
 patterns: list[URLPattern] = [
     path("room/<int:number>/map/", views.operational_map, name="map"),

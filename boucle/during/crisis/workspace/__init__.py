@@ -1,1 +1,1 @@
-"""The workspace of a crisis: its start page and its menu."""
+"""A crisis from start to close: its menu, overview, list to handle and shift handover."""

@@ -1,28 +1,77 @@
-"""The form that starts a crisis."""
+"""The forms that start, close and merge crises."""
 
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
 from django import forms
+from django.db.models import Model
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.before.plans.activation.forms import NATURE_CHOICES
 from boucle.before.plans.models import Scenario
-from boucle.during.crisis.workspace.actions import CrisisDraft
+from boucle.commons.moderation.forms.situation_close import CloseForm, IdSetField
+from boucle.during.crisis.open_items.duplicate_crises import select_mergeable
+from boucle.during.crisis.workspace.actions.closure import ClosingChoices
+from boucle.during.crisis.workspace.actions.start import CrisisDraft
+from boucle.during.crisis.workspace.queries.closure import Inventory
 from boucle.during.mutual_aid.policy.queries import find_help_phone
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.fields import DateTimeField, LineField, PhoneField
 from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
-from boucle.foundation.situations.models import Template
+from boucle.foundation.situations.models import Situation, Template
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 MAX_COMMUNE_CHECKBOXES = 80
 MAX_START_DELAY = timedelta(days=7)
 OTHER = "other"
+
+
+class ClosingForm(CloseForm):
+    step = forms.CharField(required=False)
+
+    def __init__(self, *args: Any, inventory: Inventory, **options: Any) -> None:
+        super().__init__(*args, **options)
+        offered: dict[str, Sequence[Model]] = {
+            "end_alerts": inventory.alerts,
+            "end_notices": inventory.notices,
+            "close_shelters": inventory.shelters,
+            "cancel_tasks": inventory.tasks,
+        }
+        for name, rows in offered.items():
+            self.fields[name] = IdSetField(required=False, choices=[(row.pk, "") for row in rows])
+
+    def get_choices(self) -> ClosingChoices:
+        if not self.is_valid():
+            return ClosingChoices()
+        return ClosingChoices(
+            alert_ids=self.cleaned_data["end_alerts"],
+            notice_ids=self.cleaned_data["end_notices"],
+            shelter_ids=self.cleaned_data["close_shelters"],
+            task_ids=self.cleaned_data["cancel_tasks"],
+            hand_over=self.get_hand_over(),
+        )
+
+    def list_hidden_fields(self) -> list[tuple[str, str]]:
+        return [(name, str(pk)) for name, ids in self.cleaned_data.items() if name != "step" for pk in sorted(ids)]
+
+
+class MergeForm(forms.Form):
+    def __init__(self, *args: Any, situation: Situation, **options: Any) -> None:
+        super().__init__(*args, **options)
+        others = {str(each.pk): each for each in select_mergeable(situation)}
+        self.fields["into"] = forms.TypedChoiceField(
+            label=_("Crisis to keep, with its name and public instructions"),
+            choices=[
+                (pk, f"{it.name} · {formatting.format_numeric_datetime(it.activated_at)}") for pk, it in others.items()
+            ],
+            coerce=others.__getitem__,
+            widget=forms.RadioSelect,
+        )
 
 
 class StartForm(forms.Form):

@@ -1,1 +1,1 @@
-"""The two danger classifiers and their training. A message is flagged if its score is above zero."""
+"""The two danger classifiers. A message is flagged if its score is above zero."""

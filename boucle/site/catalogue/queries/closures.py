@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.during.crisis.enums import Topic, ZoneKind
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Notice, Zone
-from boucle.during.crisis.verification.notices import queries as notices_queries
+from boucle.during.crisis.signals.notices import queries as notices_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_within

@@ -7,14 +7,14 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases.models import DOOR_FIELDS, Case
 from boucle.during.cases.queries import IS_ADDRESS
-from boucle.during.crisis.closure.actions.merge import move_late_rows
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Commitment, Stay, Team, TeamMember, Zone
 from boucle.during.crisis.orders.actions import roll
 from boucle.during.crisis.orders.addresses import Doors, select_evacuated_zones
 from boucle.during.crisis.people.actions import stays as stays_actions
 from boucle.during.crisis.shelters.actions import identity
-from boucle.during.crisis.team.actions import teams
+from boucle.during.crisis.teams.actions import teams
+from boucle.during.crisis.workspace.actions.merge import move_late_rows
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
 from boucle.standby.journals.actions.rows import Merge

@@ -13,7 +13,7 @@ from boucle.during.cases.actions import links
 from boucle.during.cases.actions import status as cases_status
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.alerts.actions import outdated
-from boucle.during.crisis.classification.classifier import Classification
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.enums import MessageCategory, Topic, Urgency
 from boucle.during.crisis.models import (
     AlertDispatch,
@@ -30,8 +30,8 @@ from boucle.during.crisis.models import (
 from boucle.during.crisis.orders.actions import approval
 from boucle.during.crisis.shelters.actions import publication, register
 from boucle.during.crisis.signals.actions import attention, source_counts
+from boucle.during.crisis.signals.classifier import Classification
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
-from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules

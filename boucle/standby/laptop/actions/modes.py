@@ -15,8 +15,8 @@ from django.conf import settings
 from django.db import DatabaseError, transaction
 from django.utils.translation import gettext as _
 
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.models import AlertDispatch, AlertPush
-from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.messages.enums import ErrorType as EmailError

@@ -10,12 +10,12 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from boucle.before.town.models import Equipment
-from boucle.during.crisis.closure.actions import situation as closure
 from boucle.during.crisis.models import Commitment, RequestStep, ResourceRequest
 from boucle.during.crisis.neighbour_sites import offers
 from boucle.during.crisis.open_items.queries import list_open_items
-from boucle.during.crisis.resources import actions as resources
-from boucle.during.crisis.resources.queries import Stock, list_stocks
+from boucle.during.crisis.teams.actions import resources
+from boucle.during.crisis.teams.stocks import Stock, list_stocks
+from boucle.during.crisis.workspace.actions import closure
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.enums import GroupAccess

@@ -11,13 +11,13 @@ from boucle.during.cases import queries as cases_queries
 from boucle.during.cases import tally
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import Shelter, Stay, Zone
 from boucle.during.crisis.neighbour_sites import offers
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.reports.people import count_people
 from boucle.during.crisis.shelters import queries, vulnerable
 from boucle.during.crisis.shelters.actions import opening, register
-from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.parser import ListedPerson
@@ -42,8 +42,8 @@ def check_in(shelter, name, size=2):
 
 
 def evacuate(room, town, street):
-    draft = zones_actions.ZoneDraft(uuid4(), ZoneKind.EVACUATED, street, streets=[street])
-    return zones_actions.create_zone(room=room, user=town.lead, draft=draft, is_public=False)
+    draft = maps_actions.ZoneDraft(uuid4(), ZoneKind.EVACUATED, street, streets=[street])
+    return maps_actions.create_zone(room=room, user=town.lead, draft=draft, is_public=False)
 
 
 def add_case(room, name, address):

@@ -8,9 +8,9 @@ from django.test.utils import CaptureQueriesContext
 
 from boucle.during.cases.actions import status
 from boucle.during.cases.models import COMPUTED, Case
-from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.models import Message
 from boucle.during.crisis.people.actions import mentions
+from boucle.during.crisis.signals import classifier
 from boucle.during.mutual_aid.models import Need
 from tests.during.crisis.news.helpers import INSIDE, LUC, OUTSIDE, call, count, find, list_items, route, tell
 from tests.factories import orders

@@ -5,7 +5,7 @@ from uuid import uuid4
 from django.urls import reverse
 
 from boucle.during.cases.models import Case
-from boucle.during.crisis.closure.actions import situation as closing
+from boucle.during.crisis.workspace.actions import closure
 
 
 def add(mayor, crew, name, status="to_warn", size=1, **fields):
@@ -15,4 +15,4 @@ def add(mayor, crew, name, status="to_warn", size=1, **fields):
 
 
 def close(crew):
-    crew.room.situation = closing.close_situation(situation=crew.room.situation, user=crew.mayor)
+    crew.room.situation = closure.close_situation(situation=crew.room.situation, user=crew.mayor)

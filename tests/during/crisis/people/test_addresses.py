@@ -12,11 +12,11 @@ from boucle.before.town.models import Site
 from boucle.during.cases import queries, tally
 from boucle.during.cases.actions import erasure
 from boucle.during.cases.models import Case
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.maps.areas import build_zone_area
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert, Team, Zone
 from boucle.during.crisis.people import doors, timeline
 from boucle.during.crisis.people.actions import mentions, new_cases
-from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.parser import ListedPerson

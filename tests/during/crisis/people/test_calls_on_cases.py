@@ -6,8 +6,8 @@ from django.urls import reverse
 
 from boucle.during.cases.actions import reports
 from boucle.during.crisis import actions
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.open_items.queries import list_open_items
-from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
 from boucle.during.mutual_aid.models import Callee, Campaign, RegisteredPerson
@@ -61,7 +61,7 @@ def test_a_storms_round_knows_what_the_fire_knows(crew, mayor):
 
 def test_somebody_back_home_gets_the_welfare_script(crew, mayor):
     start_round(mayor, crew)
-    zones_actions.end_zone(zone=evacuate(crew, "chemin de la Court"), user=crew.mayor)
+    maps_actions.end_zone(zone=evacuate(crew, "chemin de la Court"), user=crew.mayor)
     assert LIFTED in mayor.get(url(find(crew, "Aimé"))).text
     say(mayor, find(crew, "Aimé"), "well")
     start_round(mayor, crew)

@@ -11,13 +11,13 @@ from boucle.during.cases import queries
 from boucle.during.cases.actions import crises
 from boucle.during.cases.models import Case, Listing
 from boucle.during.crisis import actions
-from boucle.during.crisis.closure.actions import situation as closing
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import AlertSubscriber, Shelter, Signal
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.people.actions import mentions, rounds
 from boucle.during.crisis.people.views import teams
 from boucle.during.crisis.signals.actions import dispatch
-from boucle.during.crisis.zones import actions as zones_actions
+from boucle.during.crisis.workspace.actions import closure
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Task
 from tests import scenes
@@ -57,7 +57,7 @@ def test_a_case_outlives_its_first_crisis_whose_figures_stay_as_they_were(crew, 
     assert tally(crew).people == before.people
     items = [item.key for group in list_open_items(kind="party") for item in group.items]
     assert len(items) == len({find(storm, "Félix").pk, find(crew, "Ehpad").pk})
-    crew.room.situation = closing.reopen_situation(situation=crew.room.situation, user=crew.mayor)
+    crew.room.situation = closure.reopen_situation(situation=crew.room.situation, user=crew.mayor)
     assert (find(crew, "Aimé"), tally(crew).total, tally(crew).count("deceased")) == (case, before.total, 1)
 
 
@@ -65,7 +65,7 @@ def test_the_return_of_a_closed_crisis_is_no_longer_asked_in_the_next(crew, stor
     zone = evacuate(crew)
     say(mayor, find(crew, "Aimé"), "left")
     rounds.start_round(room=storm.room, user=crew.mayor)
-    zones_actions.end_zone(zone=zone, user=crew.mayor)
+    maps_actions.end_zone(zone=zone, user=crew.mayor)
     close(crew)
     assert (find(storm, "Aimé").instruction, tally(storm).evacuated, tally(crew).evacuated) == ("", 0, 1)
 
@@ -216,7 +216,7 @@ def test_nobody_goes_home_into_the_zone_of_a_closed_crisis(crew, storm, mayor):
     second = evacuate(storm, "chemin de la Court")
     evacuate(crew, "chemin de la Court")
     close(crew)
-    zones_actions.end_zone(zone=second, user=crew.mayor)
+    maps_actions.end_zone(zone=second, user=crew.mayor)
     assert find(storm, "Aimé").instruction == "leave"
 
 
@@ -268,7 +268,7 @@ def test_the_place_that_came_with_a_wrong_pick_goes_with_it(crew, mayor):
 def test_those_in_a_shelter_pass_to_the_open_crisis_as_theirs_closes(crew, storm, mayor):
     zone = evacuate(crew)
     stay = check_in(crew, "Gérard Fournier", 2)
-    zones_actions.end_zone(zone=zone, user=crew.mayor)
+    maps_actions.end_zone(zone=zone, user=crew.mayor)
     close(crew)
     assert list(queries.search(storm.room.situation, "fournier")) == [stay] and tally(storm).safe == 2
 

@@ -6,9 +6,9 @@ from django.urls import reverse
 
 from boucle.after.lessons.debrief import emergencies, people, report
 from boucle.during.cases.models import Case
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import CaseAccess
 from boucle.during.crisis.signals.actions import triage
-from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.core import clock
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.situations.models import Situation
@@ -71,7 +71,7 @@ def test_each_emergency_and_everybody_not_reached_outlive_the_return_the_closing
     assert set(steps[1:]) == {(10, (10, "Navette"), 45), (45, None, 45), (3, (5, "112"), 40)}
     assert unreached == [(1, "Sans réponse après 1 tentative"), (4, "Alerte reçue, départ non confirmé")]
     assert doors == Case.objects.filter(kind="address", status="to_warn", merged_into=None).count() > 0
-    zones_actions.end_zone(zone=zone, user=crew.mayor)
+    maps_actions.end_zone(zone=zone, user=crew.mayor)
     close(crew)
     assert measure(crew) == expected
     with clock.freeze(clock.now() + timedelta(days=800)):

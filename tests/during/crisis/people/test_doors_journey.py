@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from boucle.during.crisis.team.actions import tasks, teams
+from boucle.during.crisis.teams.actions import tasks, teams
 from boucle.foundation.tasks.actions import TaskDraft
 from boucle.foundation.tasks.models import Task
 from tests.during.crisis.people import town

@@ -12,11 +12,11 @@ from boucle.during.cases.actions import links
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts import display, named_shelters
 from boucle.during.crisis.alerts.actions import outdated
-from boucle.during.crisis.closure.actions import situation as closing
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import PublicAlert, Shelter
 from boucle.during.crisis.shelters import queries
 from boucle.during.crisis.shelters.actions import opening
-from boucle.during.crisis.zones import actions as zones_actions
+from boucle.during.crisis.workspace.actions import closure
 from tests.during.crisis.alerts_helpers import send
 from tests.during.crisis.people.evacuation_helpers import say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
@@ -62,7 +62,7 @@ def test_a_shelter_is_safe_again_when_its_last_zone_ends(crew):
     check_in(crew, "Morvan", 3)
     for zone in (evacuate(crew, "place Haute"), evacuate(crew, "place Haute", "rue Basse")):
         assert (tally(crew).safe, queries.list_available(crew.room)) == (0, [])
-        zones_actions.end_zone(zone=zone, user=crew.mayor)
+        maps_actions.end_zone(zone=zone, user=crew.mayor)
     assert tally(crew).safe == 3 and queries.list_available(crew.room)
 
 
@@ -71,7 +71,7 @@ def test_another_crisis_evacuates_the_shelter_until_it_closes(crew):
     storm = situations.situation(crew.room.situation.territory, by=crew.mayor, name="Tempête")
     evacuate(replace(crew, room=actions.get_or_create_room(storm)), "place Haute")
     assert tally(crew).safe == 0
-    closing.close_situation(situation=storm, user=crew.mayor)
+    closure.close_situation(situation=storm, user=crew.mayor)
     assert tally(crew).safe == 3
 
 
@@ -95,7 +95,7 @@ def test_a_published_alert_stops_sending_people_there(crew):
     assert not Shelter.objects.last().fiche.is_public
     with translation.override("en"):
         assert "NE REJOIGNEZ PAS" in read_alert()
-    zones_actions.end_zone(zone=zone, user=crew.mayor)
+    maps_actions.end_zone(zone=zone, user=crew.mayor)
     assert read_alert() == "Allez au gymnase nord" and Shelter.objects.last().fiche.is_public
 
 

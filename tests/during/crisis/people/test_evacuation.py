@@ -7,9 +7,9 @@ from django.urls import reverse
 
 from boucle.during.cases.enums import CaseState
 from boucle.during.cases.models import Case
-from boucle.during.crisis.board import debrief
 from boucle.during.crisis.models import CaseAccess, Team
 from boucle.during.crisis.open_items.queries import list_open_items
+from boucle.during.crisis.workspace import debrief
 from boucle.foundation.core import clock
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.situations.models import Situation

@@ -10,14 +10,14 @@ from boucle.before.town.enums import Content
 from boucle.before.town.models import HazardZone
 from boucle.during.cases import queries
 from boucle.during.cases.actions import links
-from boucle.during.crisis.board import key_figures
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
+from boucle.during.crisis.alerts.subscribers.queries import load_delivery
 from boucle.during.crisis.models import AlertSubscriber, LogEntry, Shelter
 from boucle.during.crisis.orders.address_check import check_address
 from boucle.during.crisis.people.queries import select_to_phone
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.shelters.queries import list_available, list_public_shelters
-from boucle.during.crisis.subscribers.actions import dispatch
-from boucle.during.crisis.subscribers.queries import load_delivery
+from boucle.during.crisis.workspace import key_figures
 from boucle.foundation.core import clock, ids
 from boucle.foundation.sms.models import OutgoingSms
 from tests.during.crisis.people.evacuation_helpers import say

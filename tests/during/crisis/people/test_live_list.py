@@ -9,13 +9,13 @@ from boucle.before.town.records.sets import TownEntries
 from boucle.during.cases import queries
 from boucle.during.cases.actions import reports
 from boucle.during.cases.models import Case
+from boucle.during.crisis.alerts.subscribers import queries as subscribers_queries
+from boucle.during.crisis.alerts.subscribers.actions import subscriptions
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.orders.actions import roll
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.head_counts import parse_head_count
-from boucle.during.crisis.subscribers import queries as subscribers_queries
-from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.parser import ListedPerson

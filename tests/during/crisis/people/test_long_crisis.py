@@ -14,14 +14,14 @@ from boucle.after.lessons.debrief import report
 from boucle.during.cases import queries
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
-from boucle.during.crisis.closure.queries import load_open_inventory
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import Shelter, Stay
 from boucle.during.crisis.orders.actions import roll
 from boucle.during.crisis.people.actions import mentions, rounds
 from boucle.during.crisis.reports import figures
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.shelters.queries import list_public_shelters
-from boucle.during.crisis.zones import actions as zones_actions
+from boucle.during.crisis.workspace.queries.closure import load_open_inventory
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from tests import scenes
@@ -80,14 +80,14 @@ def test_a_shelter_inside_the_zone_is_an_emergency_and_nobody_is_sent_there(crew
 
 def test_news_reaches_both_crises_and_nobody_goes_home_into_the_other_ones_zone(crew, storm, mayor):
     first, second = evacuate(crew), evacuate(storm, "chemin de la Court")
-    zones_actions.publish_zone(zone=first, user=crew.mayor)
+    maps_actions.publish_zone(zone=first, user=crew.mayor)
     assert find(storm, "Félix") == find(crew, "Félix")
     say(mayor, find(storm, "Félix"), "arrived", place="chez son fils")
     assert (find(crew, "Félix").status, find(crew, "Félix").place) == ("arrived", "chez son fils")
-    zones_actions.end_zone(zone=first, user=crew.mayor)
+    maps_actions.end_zone(zone=first, user=crew.mayor)
     assert [find(crew, name).instruction for name in ("Félix", "Camping")] == ["leave", "check"]
     assert "encore valable" in mayor.get(reverse("crisis:notice", args=[first.notice.contribution.reference])).text
-    zones_actions.end_zone(zone=second, user=crew.mayor)
+    maps_actions.end_zone(zone=second, user=crew.mayor)
     assert find(crew, "Félix").instruction == "return"
 
 
@@ -106,7 +106,7 @@ def test_the_return_lists_who_is_not_home_yet_until_the_crisis_closes(crew, mayo
     arrive_from(crew, "1 chemin de la Court", 2)
     say(mayor, find(crew, "Aimé"), "arrived", place="chez sa fille")
     assert "Aucune alerte" in mayor.get(reverse("crisis:people", args=[crew.room.pk])).text
-    zones_actions.end_zone(zone=zone, user=crew.mayor)
+    maps_actions.end_zone(zone=zone, user=crew.mayor)
     page = read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]), {"show": "return"}))
     assert len(page.all("row")) == 2 and "Morvan" in page.text
     assert (tally(crew).safe, tally(crew).open_people) == (3, 303)
@@ -195,12 +195,12 @@ def test_an_english_session_stores_the_same_log_and_figures_as_a_french_one(crew
     def work(language):
         with translation.override(language), transaction.atomic():
             zone = evacuate(crew)
-            zones_actions.publish_zone(zone=zone, user=crew.mayor)
+            maps_actions.publish_zone(zone=zone, user=crew.mayor)
             check_in(crew, "Morvan")
             send(crew)
             rounds.start_round(room=crew.room, user=crew.mayor)
             opening.close_shelter(shelter=Shelter.objects.get(), user=crew.mayor, departing=1)
-            zones_actions.end_zone(zone=zone, user=crew.mayor)
+            maps_actions.end_zone(zone=zone, user=crew.mayor)
             found = figures.compute_figures(crew.room, crew.mayor, clock.now(), clock.now())
             stored = [*crew.room.entries.values_list("text", "recipient"), *((each.label, each.unit) for each in found)]
             transaction.set_rollback(True)

@@ -9,12 +9,12 @@ from boucle.during.cases.actions import crises, reports, status
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
+from boucle.during.crisis.group import actions as group_actions
 from boucle.during.crisis.models import Message, Signal, Team, Transfer
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.people.actions import help_requests, mentions
 from boucle.during.crisis.signals.reporting.actions import finish_withdrawals
-from boucle.during.crisis.team.actions import members
-from boucle.during.crisis.transfers import actions as transfers_actions
+from boucle.during.crisis.teams.actions import members
 from boucle.during.mutual_aid.matching.actions import erasure
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import ids
@@ -218,8 +218,8 @@ def test_an_erased_report_leaves_the_list_once_its_emergency_is_over(crew, mayor
 def test_a_transferred_signal_takes_its_person_to_the_other_room(crew, mayor):
     signal = call(mayor, crew, **ORTIZ).signal
     other = actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor, name="Orage"))
-    transfers_actions.pass_on(item=signal, to=other.situation, user=crew.mayor)
-    transfers_actions.accept(transfer=Transfer.objects.get(), user=crew.mayor)
+    group_actions.pass_on(item=signal, to=other.situation, user=crew.mayor)
+    group_actions.accept(transfer=Transfer.objects.get(), user=crew.mayor)
     assert not tally(crew).total and queries.select_cases(other.situation).get().name == "Paul Ortiz"
 
 

@@ -12,13 +12,13 @@ from boucle.before.town.enums import Content
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.queries import is_in_force
-from boucle.during.crisis.closure.actions import merge
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Commitment, Resource, Room, Shelter, Signal, Stay
 from boucle.during.crisis.open_items.queries import list_open_items
-from boucle.during.crisis.resources import actions as resources_actions
-from boucle.during.crisis.resources.queries import list_stocks
 from boucle.during.crisis.shelters.actions import opening
+from boucle.during.crisis.teams.actions import resources
+from boucle.during.crisis.teams.stocks import list_stocks
+from boucle.during.crisis.workspace.actions import merge
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
@@ -114,9 +114,7 @@ def test_equipment_that_both_sides_sent_is_a_question_until_one_releases_it(crew
     resource.commitments.update(released_at=clock.now())
     assert [each.due_at for each in ask(crew, "commitment")] == [None]
     with pytest.raises(NotAllowedError, match="Disponible"):
-        resources_actions.commit(
-            room=crew.room, user=crew.mayor, stock=stock, draft=resources_actions.CommitmentDraft(1, uuid4())
-        )
+        resources.commit(room=crew.room, user=crew.mayor, stock=stock, draft=resources.CommitmentDraft(1, uuid4()))
 
 
 def change_on_laptop(model, pk, **values):

@@ -7,14 +7,14 @@ from django.urls import reverse
 
 from boucle.before.town.enums import Content
 from boucle.during.cases import queries
-from boucle.during.crisis.closure.actions import situation as closing
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.models import Decree, PublicAlert, Shelter, Signal, Team, Zone
 from boucle.during.crisis.orders.actions.approval import restore_announced_orders
 from boucle.during.crisis.orders.decrees import queries as municipal
 from boucle.during.crisis.people.actions import rounds, teams
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.unaccounted import load_unaccounted
-from boucle.during.crisis.subscribers.actions import dispatch
+from boucle.during.crisis.workspace.actions import closure
 from boucle.foundation.core import clock
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Incoming
@@ -154,9 +154,9 @@ def test_nobody_whom_another_order_holds_is_told_to_go_home(crew, mayor, subscri
 
 def test_an_order_outlives_its_alert_and_its_crisis(crew, mayor, subscribers):
     zone = give_order(mayor, crew.room, streets=COURT)
-    choices = closing.ClosingChoices(alert_ids=frozenset(zone.alerts.values_list("pk", flat=True)))
+    choices = closure.ClosingChoices(alert_ids=frozenset(zone.alerts.values_list("pk", flat=True)))
     with clock.freeze(clock.now() + timedelta(hours=9)):
-        closing.close_situation(situation=crew.room.situation, user=crew.mayor, choices=choices)
+        closure.close_situation(situation=crew.room.situation, user=crew.mayor, choices=choices)
         assert Zone.objects.get().ended_at is None
         assert set(list_texts(order_return(mayor, zone))) == {NUMBERS[COURT]}
     assert Zone.objects.get().ended_at is not None

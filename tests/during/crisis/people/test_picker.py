@@ -14,8 +14,8 @@ from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import CaseAccess, Shelter, Stay
-from boucle.during.crisis.news.forms import CallForm
 from boucle.during.crisis.people.actions import new_cases, stays
+from boucle.during.crisis.people.forms.news import CallForm
 from boucle.during.crisis.people.picker import Offer
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation

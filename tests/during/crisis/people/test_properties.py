@@ -14,10 +14,10 @@ from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, reports, status
 from boucle.during.cases.enums import CaseState, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import Stay, Zone
 from boucle.during.crisis.people.actions import rounds
 from boucle.during.crisis.shelters.actions import register
-from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests.during.crisis.people import town
@@ -44,7 +44,7 @@ class Crisis:
 
     def order_return(self):
         if zone := Zone.objects.filter(ended_at=None).first():
-            zones_actions.end_zone(zone=zone, user=self.crew.mayor)
+            maps_actions.end_zone(zone=zone, user=self.crew.mayor)
 
     def start_round(self):
         is_for_all = self.rng.random() < 0.5

@@ -5,12 +5,12 @@ from django.urls import reverse
 
 from boucle.during.cases.actions import links, reports
 from boucle.during.cases.enums import CaseState, StatusSource
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import Shelter, Stay, Zone
 from boucle.during.crisis.orders.actions import returns
 from boucle.during.crisis.people import figures, timeline
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.queries import select_to_phone
-from boucle.during.crisis.zones import actions as zones_actions
 from tests import scenes
 from tests.during.crisis.news import helpers as news
 from tests.during.crisis.people import town
@@ -29,7 +29,7 @@ def evacuation(crew):
 
 
 def order_return(crew):
-    zones_actions.end_zone(zone=Zone.objects.get(), user=crew.mayor)
+    maps_actions.end_zone(zone=Zone.objects.get(), user=crew.mayor)
 
 
 def declare(crew, name, status):

@@ -6,9 +6,9 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from boucle.during.cases.enums import STATES, CaseState, CaseStatus
-from boucle.during.crisis.board import key_figures
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.people.display import Row
-from boucle.during.crisis.zones import actions as zones_actions
+from boucle.during.crisis.workspace import key_figures
 from tests import scenes
 from tests.during.crisis.people import town
 from tests.during.crisis.people.town import check_in, find, tally, url
@@ -67,7 +67,7 @@ def test_an_empty_house_makes_nobody_safe(crew, mayor, evacuation):
 
 def test_being_told_of_the_return_changes_no_state(crew, mayor, evacuation):
     say(mayor, find(crew, "Aimé"), "left")
-    zones_actions.end_zone(zone=evacuation, user=crew.mayor)
+    maps_actions.end_zone(zone=evacuation, user=crew.mayor)
     assert (find(crew, "Aimé").state, tally(crew).safe) == (CaseState.SAFE, 1)
     for name in ("Aimé", "Félix"):  # he was never seen to leave
         say(mayor, find(crew, name), "warned")

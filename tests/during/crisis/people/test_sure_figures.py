@@ -3,11 +3,11 @@
 from boucle.during.cases.actions import links, reports, status
 from boucle.during.cases.enums import CaseKind, CaseState, StatusSource
 from boucle.during.cases.models import Case
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.people import unaccounted
 from boucle.during.crisis.people.actions import mentions
 from boucle.during.crisis.people.display import Row
-from boucle.during.crisis.zones import actions as zones_actions
 from tests import scenes
 from tests.during.crisis.news import helpers
 from tests.factories import open_items
@@ -77,6 +77,6 @@ def test_the_return_is_no_contact_and_leaves_the_list_readable(flood):
     helpers.tell(flood, "safe", name="Anne Dewez", size=1, address="Rue de la Fenderie 3")
     mentions.catch_up()
     oldest_at = helpers.count(flood).oldest_at
-    zones_actions.end_zone(zone=Zone.objects.get(), user=flood.mayor)
+    maps_actions.end_zone(zone=Zone.objects.get(), user=flood.mayor)
     assert helpers.count(flood).oldest_at == oldest_at is not None
     assert "Pas encore rentrés" in client_for(flood.mayor).get(helpers.route(flood, "people")).text

@@ -10,11 +10,11 @@ from django.urls import reverse
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.crisis import actions
-from boucle.during.crisis.closure.actions import merge
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import Team
 from boucle.during.crisis.people.actions import mentions, new_cases
-from boucle.during.crisis.team.actions import members, tasks, teams
-from boucle.during.crisis.zones import actions as zones_actions
+from boucle.during.crisis.teams.actions import members, tasks, teams
+from boucle.during.crisis.workspace.actions import merge
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.sms import queries as sms_queries
@@ -154,7 +154,7 @@ def test_each_household_of_a_block_of_flats_has_its_own_mark(crew, mayor, evacua
 def test_a_team_checks_its_unvisited_doors_after_the_return(crew, mayor, evacuation):
     zone = evacuation
     link = give_streets(mayor, crew)
-    zones_actions.end_zone(zone=zone, user=crew.mayor)
+    maps_actions.end_zone(zone=zone, user=crew.mayor)
     page = Client().get(link).text
     assert "3 portes à visiter" in page and "Gymnase" not in page and "Refuse de partir" not in page
     mark(link, "1 Chemin de la Court", "well")

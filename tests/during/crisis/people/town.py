@@ -9,9 +9,9 @@ from boucle.during.cases import queries
 from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.shelters.actions import register
-from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.core import clock
@@ -52,8 +52,8 @@ def build(**options):
 
 def evacuate(crew, *streets):
     streets = list(streets or ("chemin de la Court", "route de Grimaud"))
-    draft = zones_actions.ZoneDraft(uuid4(), ZoneKind.EVACUATED, ", ".join(streets), streets=streets)
-    return zones_actions.create_zone(room=crew.room, user=crew.mayor, draft=draft, is_public=False)
+    draft = maps_actions.ZoneDraft(uuid4(), ZoneKind.EVACUATED, ", ".join(streets), streets=streets)
+    return maps_actions.create_zone(room=crew.room, user=crew.mayor, draft=draft, is_public=False)
 
 
 def check_in(crew, name, size=1, phone=""):

@@ -1,7 +1,7 @@
 """Subscribe people and run the worker's part of an alert."""
 
+from boucle.during.crisis.alerts.subscribers.actions import dispatch, subscriptions
 from boucle.during.crisis.enums import AlertChannel
-from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.sms import jobs as sms_jobs
 from boucle.foundation.territories.addresses import reader

@@ -3,7 +3,7 @@
 import pytest
 from django.conf import settings
 
-from boucle.during.crisis.subscribers import audience
+from boucle.during.crisis.alerts.subscribers import audience
 from boucle.foundation.sms.actions import receive
 from tests import gateways, scenes
 from tests.during.crisis.alerts_helpers import send

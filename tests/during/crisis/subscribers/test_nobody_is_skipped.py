@@ -4,8 +4,8 @@ import io
 
 import pytest
 
+from boucle.during.crisis.alerts.subscribers.actions import importer
 from boucle.during.crisis.models import AlertSubscriber
-from boucle.during.crisis.subscribers.actions import importer
 from tests import import_pages, scenes
 from tests.during.crisis.alerts_helpers import send
 from tests.during.crisis.subscribers.helpers import call_next, subscribe, work

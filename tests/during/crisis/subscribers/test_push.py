@@ -14,10 +14,10 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from django.db.backends.signals import connection_created
 
 from boucle.during.crisis.alerts.actions import publication
+from boucle.during.crisis.alerts.subscribers import web_push
+from boucle.during.crisis.alerts.subscribers.actions import push
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertPush, AlertSubscriber, PublicAlert
-from boucle.during.crisis.subscribers import web_push
-from boucle.during.crisis.subscribers.actions import push
 from boucle.foundation.core import clock, http_client
 from tests import scenes
 from tests.during.crisis.alerts_helpers import LOUD, draft, send

@@ -2,7 +2,7 @@
 
 import io
 
-from boucle.during.crisis.subscribers import rows
+from boucle.during.crisis.alerts.subscribers import rows
 from boucle.during.mutual_aid.register import parser
 
 

@@ -12,13 +12,13 @@ from boucle.during.crisis.alerts import exports, initial_data
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.display import AlertText
+from boucle.during.crisis.alerts.subscribers import audience, deliveries, queries
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
+from boucle.during.crisis.alerts.subscribers.queries import select_waiting_calls
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertSubscriber, ExternalAlert, PublicAlert
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.shelters.actions import opening
-from boucle.during.crisis.subscribers import audience, deliveries, queries
-from boucle.during.crisis.subscribers.actions import dispatch
-from boucle.during.crisis.subscribers.queries import select_waiting_calls
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.actions import deliver

@@ -7,10 +7,10 @@ import pytest
 from django.core import mail
 from django.core.files.uploadedfile import SimpleUploadedFile
 
+from boucle.during.crisis.alerts.subscribers import queries
+from boucle.during.crisis.alerts.subscribers.actions import subscriptions
+from boucle.during.crisis.alerts.subscribers.forms import SignUpForm
 from boucle.during.crisis.models import AlertSubscriber
-from boucle.during.crisis.subscribers import queries
-from boucle.during.crisis.subscribers.actions import subscriptions
-from boucle.during.crisis.subscribers.forms import SignUpForm
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.sms import queries as sms_queries

@@ -32,9 +32,9 @@ from boucle.during.crisis.enums import (
 )
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import PublicAlert, Room, Zone
-from boucle.during.crisis.team.actions import evidence
-from boucle.during.crisis.team.engine import Act
-from boucle.during.crisis.verification import actions as verification_actions
+from boucle.during.crisis.signals.actions import verification
+from boucle.during.crisis.teams.actions import evidence
+from boucle.during.crisis.teams.engine import Act
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.languages import site_gettext, site_language
@@ -155,7 +155,7 @@ def approve_alert(
     _validate_and_save(locked)
     approvers.cancel_approval_requests(locked.uid)
     events.alert_approved.send(PublicAlert, alert=locked, proposal=proposal, user=user, role=role)
-    verification_actions.reopen_contradicted_denials(locked)
+    verification.reopen_contradicted_denials(locked)
     _log_publication(locked, user, role)
     if proposal is not None and proposal.kept_streets:
         _announce_remainder(locked, proposal, user)

@@ -21,14 +21,14 @@ from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.forms import AlertForm, ApprovalForm
 from boucle.during.crisis.alerts.proposals import RESPONSES
+from boucle.during.crisis.alerts.subscribers import queries as subscribers_queries
 from boucle.during.crisis.enums import CapMessageType, ZoneKind
+from boucle.during.crisis.maps import follow_up
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.subscribers import queries as subscribers_queries
-from boucle.during.crisis.verification.notices import contradictions
+from boucle.during.crisis.signals.notices import contradictions
 from boucle.during.crisis.views import RoomContext, build_page_context, render_room, room_view
-from boucle.during.crisis.zones import follow_up
-from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import downloads, form_pages
 from boucle.foundation.core.params import parse_int

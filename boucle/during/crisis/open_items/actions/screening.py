@@ -6,9 +6,9 @@ from django.core.cache import cache
 from django.db import transaction
 
 from boucle.during.crisis import actions
-from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import MessageCategory
 from boucle.during.crisis.models import Message, Room
+from boucle.during.crisis.signals import classifier
 from boucle.during.crisis.signals.actions import attention
 from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.during.mutual_aid.queries.screening import list_recent_texts

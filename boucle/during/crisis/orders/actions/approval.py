@@ -14,12 +14,12 @@ from boucle.during.crisis.alerts import proposals, queries
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.proposals import Proposal
 from boucle.during.crisis.enums import CapMessageType, ZoneKind
+from boucle.during.crisis.maps import actions as maps_actions
+from boucle.during.crisis.maps.drafts import ZoneDraft, build_zone
 from boucle.during.crisis.models import PublicAlert, Room, Shelter, Zone
 from boucle.during.crisis.orders.actions import occupants, returns, roll
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.actions import opening
-from boucle.during.crisis.zones import actions as zones_actions
-from boucle.during.crisis.zones.drafts import ZoneDraft, build_zone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.actions.situation import invalidate_pages
@@ -36,7 +36,7 @@ def apply_proposal(*, alert: PublicAlert, proposal: Proposal | None, user: User,
     if zone is None:
         # Derived from the alert, so that both sides of an outage that approve it give the same order.
         draft = replace(proposals.build_zone_draft(alert, proposal.kind), uid=uuid5(alert.uid, "zone"))
-        zone = zones_actions.create_zone(room=alert.room, user=user, draft=draft, is_public=False, role=role)
+        zone = maps_actions.create_zone(room=alert.room, user=user, draft=draft, is_public=False, role=role)
     elif queries.is_widening(alert):
         _widen_order(zone=zone, user=user, draft=proposals.build_zone_draft(alert, zone.kind))
     zone.hazard = phrases.find_event_code(alert.event)
@@ -71,7 +71,7 @@ def _end_order(alert: PublicAlert, proposal: Proposal, user: User, role: str) ->
             released=proposals.build_street_draft(zone.kind, released, zone.hazard),
         )
     _link(alert, zone)
-    zones_actions.end_zone(zone=zone, user=user, role=role)
+    maps_actions.end_zone(zone=zone, user=user, role=role)
 
 
 def _open_shelter(alert: PublicAlert, proposal: Proposal, user: User) -> Shelter | None:
@@ -93,7 +93,7 @@ def _link(alert: PublicAlert, zone: Zone) -> None:
 def _widen_order(*, zone: Zone, user: User, draft: ZoneDraft) -> None:
     """Give an order a wider area, and list those whom it adds. Those already listed keep their status."""
     rules.check_publish(zone.room, user)
-    zones_actions.lock_open_zone(zone)
+    maps_actions.lock_open_zone(zone)
     unknown = [each for each in zone.list_stretches() if not each.is_in_base]
     _set_area(zone, draft)
     roll.release_lines(zone, [each for each in unknown if each not in zone.list_stretches()])

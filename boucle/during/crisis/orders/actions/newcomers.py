@@ -12,10 +12,10 @@ from boucle.during.cases.actions import listing, status
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import DOOR_FIELDS, Case, StatusUpdate
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import AlertSubscriber, Zone
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.orders.actions import residents, roll
-from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_gettext

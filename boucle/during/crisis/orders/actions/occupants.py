@@ -15,12 +15,12 @@ from boucle.during.crisis.alerts import named_shelters
 from boucle.during.crisis.alerts.actions import outdated
 from boucle.during.crisis.enums import EntryKind, Priority, ZoneKind
 from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import LogEntry, Room, Shelter, Zone
 from boucle.during.crisis.orders import destinations
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.actions import publication
-from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.languages import site_language

@@ -10,9 +10,9 @@ from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import AlertSubscriber, Room
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import phones, text
 from boucle.foundation.core.columns import fit

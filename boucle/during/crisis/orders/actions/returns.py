@@ -11,10 +11,10 @@ from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusS
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis import rules
 from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Room, Zone
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.orders.actions import occupants
-from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_insert, bulk_update

@@ -13,10 +13,10 @@ from boucle.during.cases.enums import MUST_BE_FOUND, CaseKind, CaseStatus, Instr
 from boucle.during.cases.models import DOOR_FIELDS, Case, Listing, StatusUpdate
 from boucle.during.crisis import actions
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.orders.actions import occupants, residents
-from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock

@@ -17,13 +17,13 @@ from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.proposals import RESPONSES
 from boucle.during.crisis.alerts.views import staff
 from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType
+from boucle.during.crisis.maps import actions as maps_actions
+from boucle.during.crisis.maps import follow_up
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.maps.queries import select_ready_areas
 from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.during.crisis.orders.forms import NO_SHELTER, OrderForm, ReturnForm
 from boucle.during.crisis.views import RoomContext, build_page_context, room_view
-from boucle.during.crisis.zones import actions as zones_actions
-from boucle.during.crisis.zones import follow_up
-from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import form_pages
 
 
@@ -156,7 +156,7 @@ def end_order(request: HttpRequest, ctx: RoomContext, zone_id: int) -> HttpRespo
 
     def save(data: dict[str, Any]) -> str:
         if follows is None:
-            zones_actions.end_zone(zone=zone, user=ctx.user, role=ctx.role)
+            maps_actions.end_zone(zone=zone, user=ctx.user, role=ctx.role)
             return reverse("crisis:people", args=[ctx.room.pk])
         draft = replace(publication.build_cancel_draft(follows, form.list_kept_streets()), uid=data["form_key"])
         alert = publication.create_alert(room=ctx.room, user=ctx.user, draft=draft, follows=follows, is_end=True)

@@ -10,9 +10,9 @@ from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, status
 from boucle.during.cases.enums import REQUEST, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.people.actions import new_cases, room
-from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.during.mutual_aid.enums import LIFT_THEME
 from boucle.during.mutual_aid.matching.identity import find_author_contact

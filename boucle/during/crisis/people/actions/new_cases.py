@@ -13,10 +13,10 @@ from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Declaration, Signal, Stay
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.signals.actions import dispatch as signals_dispatch
-from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.matching.actions import workflow
 from boucle.during.mutual_aid.matching.identity import find_author_contact

@@ -11,11 +11,11 @@ from boucle.during.cases import queries
 from boucle.during.cases.actions import status
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.models import AlertSubscriber, Message, Stay
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.orders.actions import residents, roll
 from boucle.during.crisis.people.actions import new_cases, room
-from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, params
 from boucle.foundation.core.languages import site_gettext

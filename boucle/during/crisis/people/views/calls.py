@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.people.actions import calls, rounds
-from boucle.during.crisis.people.forms import RoundForm
+from boucle.during.crisis.people.forms.cases import RoundForm
 from boucle.during.crisis.views import RoomContext, room_view
 from boucle.foundation.core import form_pages
 from boucle.foundation.core.params import get_post_int

@@ -17,7 +17,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.orders.actions import roll
 from boucle.during.crisis.people import channels, display, maps, timeline, work
 from boucle.during.crisis.people.actions import access, calls, new_cases, splits
-from boucle.during.crisis.people.forms import CountsForm, StatusForm
+from boucle.during.crisis.people.forms.cases import CountsForm, StatusForm
 from boucle.during.crisis.people.views.calls import redirect_to_next_call
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.signals.actions import outcomes

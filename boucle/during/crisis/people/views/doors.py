@@ -17,10 +17,10 @@ from boucle.during.crisis.forms import SeenField
 from boucle.during.crisis.models import Team
 from boucle.during.crisis.people import display, doors
 from boucle.during.crisis.people.actions import access, marks
-from boucle.during.crisis.people.forms import StatusForm
+from boucle.during.crisis.people.forms.cases import StatusForm
 from boucle.during.crisis.shelters.queries import list_available
-from boucle.during.crisis.team import queries as team_queries
-from boucle.during.crisis.team.views.joining import find_linked_team, render_closed
+from boucle.during.crisis.teams import queries as teams_queries
+from boucle.during.crisis.teams.views.joining import find_linked_team, render_closed
 from boucle.foundation.core import clock, form_pages, page_cache, params
 from boucle.foundation.tasks.views import MAX_LISTED_TASKS, answer_task
 
@@ -41,11 +41,11 @@ def team_page(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
     team = find_linked_team(request, pk, key)
     if team is None:
         return render_closed(request)
-    tasks = team_queries.select_team_tasks(team)
+    tasks = teams_queries.select_team_tasks(team)
     if request.method == "POST":
         return answer_task(request, tasks, None)
     open_tasks = list(tasks.open()[:MAX_LISTED_TASKS])
-    survey = team_queries.find_survey(team, request.GET.get("street", ""))
+    survey = teams_queries.find_survey(team, request.GET.get("street", ""))
     if team.situation.is_closed and not open_tasks and not survey:
         return render_closed(request)
     context = {
@@ -54,7 +54,7 @@ def team_page(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
         "rescues": [task for task in open_tasks if task.is_rescue],
         "tasks": [task for task in open_tasks if not task.is_rescue],
         "ended": list(tasks.exclude(ended_at=None).order_by("-ended_at")[:MAX_ENDED_TASKS]),
-        "contacts": team_queries.select_contacts(team),
+        "contacts": teams_queries.select_contacts(team),
         "now": clock.now(),
     }
     if team.streets and not team.situation.is_closed:

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from boucle.during.cases import queries
 from boucle.during.crisis.people.actions import access, placing
 from boucle.during.crisis.people.display import Row
-from boucle.during.crisis.people.forms import PlacingForm
+from boucle.during.crisis.people.forms.cases import PlacingForm
 from boucle.during.crisis.people.views.case import get_case
 from boucle.during.crisis.views import RoomContext, build_page_context, render_room, room_view
 from boucle.foundation.core import phones

@@ -12,7 +12,7 @@ from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.people.actions import access, new_cases, splits
 from boucle.during.crisis.people.display import Row
-from boucle.during.crisis.people.forms import CorrectionForm, SplitForm
+from boucle.during.crisis.people.forms.cases import CorrectionForm, SplitForm
 from boucle.during.crisis.people.views.case import get_case
 from boucle.during.crisis.shelters.forms import SearchForm
 from boucle.during.crisis.views import RoomContext, render_room, room_view

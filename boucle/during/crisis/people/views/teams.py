@@ -17,15 +17,15 @@ from boucle.during.crisis.models import TeamMember
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.people import doors, maps
 from boucle.during.crisis.people.actions import access, teams
-from boucle.during.crisis.people.forms import TeamForm
+from boucle.during.crisis.people.forms.cases import TeamForm
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals.actions import outcomes
-from boucle.during.crisis.team import rosters
-from boucle.during.crisis.team.actions import members
-from boucle.during.crisis.team.actions import teams as team_actions
-from boucle.during.crisis.team.forms import LinkForm, SendTeamForm, TeamsCommandForm
-from boucle.during.crisis.team.views import feedback
+from boucle.during.crisis.teams import rosters
+from boucle.during.crisis.teams.actions import members
+from boucle.during.crisis.teams.actions import teams as teams_actions
+from boucle.during.crisis.teams.forms import LinkForm, SendTeamForm, TeamsCommandForm
+from boucle.during.crisis.teams.views import feedback
 from boucle.during.crisis.views import (
     RoomContext,
     build_page_context,
@@ -58,7 +58,7 @@ def team_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     )
 
     def give_streets(data: dict[str, Any]) -> None:
-        team = team_actions.assign_streets(room=room, user=ctx.user, **data)
+        team = teams_actions.assign_streets(room=room, user=ctx.user, **data)
         messages.success(request, _("Streets given."))
         feedback.flash_team_reach(request, team)
 
@@ -83,11 +83,11 @@ def team_sheet(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseB
     found = get_object_or_404(situation.teams, pk=pk)
     team = found.merged_into or found
     if request.method == "POST" and TeamsCommandForm.parse(request)["replace"]:
-        team_actions.replace_link(team=team, user=ctx.user)
+        teams_actions.replace_link(team=team, user=ctx.user)
         feedback.flash_team_reach(request, team)
         return redirect(request.path)
     if request.method == "POST":
-        team_actions.dismiss_team(team=team, user=ctx.user)
+        teams_actions.dismiss_team(team=team, user=ctx.user)
         return redirect("crisis:field_staff", ctx.room.pk)
     roster = or_404(rosters.find_roster(team))
     lifecycle_actions.log_contact_access(

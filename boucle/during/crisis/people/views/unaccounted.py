@@ -10,7 +10,7 @@ from django.utils.translation import ngettext
 from boucle.during.cases import queries
 from boucle.during.crisis.orders.actions import returns
 from boucle.during.crisis.people.actions import access
-from boucle.during.crisis.people.forms import ReleaseForm
+from boucle.during.crisis.people.forms.cases import ReleaseForm
 from boucle.during.crisis.views import RoomContext, build_page_context, room_view
 from boucle.foundation.core import form_pages
 

@@ -11,8 +11,8 @@ from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import SituationReport
 from boucle.during.crisis.reports import sections
 from boucle.during.crisis.reports.actions import drafts
-from boucle.during.crisis.team.actions import evidence
-from boucle.during.crisis.team.engine import Act
+from boucle.during.crisis.teams.actions import evidence
+from boucle.during.crisis.teams.engine import Act
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError

@@ -19,8 +19,8 @@ from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import queries
 from boucle.during.crisis.shelters import rules as shelters_rules
 from boucle.during.crisis.shelters.actions import publication, register
-from boucle.during.crisis.team.actions import evidence
-from boucle.during.crisis.team.engine import Act
+from boucle.during.crisis.teams.actions import evidence
+from boucle.during.crisis.teams.engine import Act
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User

@@ -11,10 +11,10 @@ from django.db.models.functions import Coalesce
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import events
-from boucle.during.crisis.classification.classifier import Classification
 from boucle.during.crisis.enums import CLAIM_DURATION, MessageCategory, Origin, Priority, Urgency, VerificationLevel
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Check, Message, Signal
+from boucle.during.crisis.signals.classifier import Classification
 from boucle.during.crisis.signals.queue import IS_TASK_NOTE, MAX_SHOWN, OPEN, UNREAD_ORDER, URGENT
 from boucle.foundation.core import clock
 from boucle.foundation.danger import detector

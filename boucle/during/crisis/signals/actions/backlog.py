@@ -9,11 +9,11 @@ from django.db import transaction
 from django.db.models import Q
 
 from boucle.during.crisis import actions
-from boucle.during.crisis.classification.classifier import Classification
 from boucle.during.crisis.enums import MessageCategory, Origin, Topic, Urgency, VerificationLevel
 from boucle.during.crisis.models import Message, Room, Signal
 from boucle.during.crisis.signals import queue, similarity_index
 from boucle.during.crisis.signals.actions import attention, indexing, ingest, source_counts
+from boucle.during.crisis.signals.classifier import Classification
 from boucle.during.crisis.signals.engine.grouping import SignalMatch
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.live import actions as live_actions

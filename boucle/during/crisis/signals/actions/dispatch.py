@@ -12,7 +12,7 @@ from boucle.during.crisis.enums import Origin, Priority, Urgency
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.signals.actions import attention, ingest
-from boucle.during.crisis.team.actions import tasks
+from boucle.during.crisis.teams.actions import tasks
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.tasks import actions as tasks_actions

@@ -12,12 +12,11 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, events
-from boucle.during.crisis.classification import classifier
-from boucle.during.crisis.classification.classifier import GeocodedPlace
 from boucle.during.crisis.enums import MessageCategory, Origin, Urgency, VerificationLevel
 from boucle.during.crisis.models import Message, Room, Signal, Source
-from boucle.during.crisis.signals import queue, similarity_index
+from boucle.during.crisis.signals import classifier, queue, similarity_index
 from boucle.during.crisis.signals.actions import attention, indexing, source_counts
+from boucle.during.crisis.signals.classifier import GeocodedPlace
 from boucle.during.crisis.signals.engine.grouping import SignalIndex
 from boucle.during.crisis.signals.engine.tokenizer import TextFeatures
 from boucle.during.crisis.signals.senders import hash_author

@@ -9,11 +9,10 @@ from django.db.models import Exists, OuterRef
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions, events
-from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import CLAIM_DURATION, MessageCategory, Urgency, VerificationLevel
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Message, Notice, Room, Signal, SimilarityKey
-from boucle.during.crisis.signals import queries, rules, similarity_index
+from boucle.during.crisis.signals import classifier, queries, rules, similarity_index
 from boucle.during.crisis.signals.actions import attention, dispatch, quotations, source_counts
 from boucle.during.crisis.signals.actions.indexing import index_signals
 from boucle.during.crisis.signals.locks import lock_signal

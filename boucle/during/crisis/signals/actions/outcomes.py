@@ -20,7 +20,7 @@ from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.signals import queries, queue
 from boucle.during.crisis.signals.actions import attention, triage
 from boucle.during.crisis.signals.locks import lock_signal
-from boucle.during.crisis.team.actions import tasks
+from boucle.during.crisis.teams.actions import tasks
 from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.during.mutual_aid.enums import LIFT_THEME, Stage
 from boucle.during.mutual_aid.matching.actions import workflow

@@ -8,16 +8,15 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.cases.actions import mentions
-from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import EMERGENCY_SERVICES, Direction, MessageCategory, Topic, Urgency
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import Signal, Stay
-from boucle.during.crisis.signals import queries
+from boucle.during.crisis.signals import classifier, queries
 from boucle.during.crisis.signals.actions import attention, dispatch, membership
 from boucle.during.crisis.signals.locks import lock_signal
-from boucle.during.crisis.team.actions import tasks
-from boucle.during.crisis.team.queries import match_role
+from boucle.during.crisis.teams.actions import tasks
+from boucle.during.crisis.teams.queries import match_role
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text

@@ -1,1 +1,1 @@
-"""Incremental clustering of messages: feature extraction, similarity and duplicate detection."""
+"""Classify and cluster messages, without Django."""

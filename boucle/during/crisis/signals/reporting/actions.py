@@ -13,10 +13,9 @@ from boucle.during.cases.actions import listing
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, events
-from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import MessageCategory, Origin
 from boucle.during.crisis.models import Message, Observation, Room, Signal
-from boucle.during.crisis.signals import queue, routing
+from boucle.during.crisis.signals import classifier, queue, routing
 from boucle.during.crisis.signals.actions import ingest, membership
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions

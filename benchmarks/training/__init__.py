@@ -1,0 +1,1 @@
+"""Train the classifiers whose weights ship with Boucle. None of this is in the wheel."""

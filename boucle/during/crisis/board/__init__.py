@@ -1,1 +1,0 @@
-"""The room's wall dashboard, and the statistics for the debrief."""

@@ -1,1 +1,0 @@
-"""Classify messages by type, urgency, topic and place. Staff can override every result."""

@@ -1,1 +1,0 @@
-"""A linear text classifier and place-name extraction, independent of Django."""

@@ -1,1 +1,0 @@
-"""Close a situation after reviewing everything still open, and reopen it."""

@@ -1,1 +1,0 @@
-"""Equipment and teams: available, committed or out of service."""
