@@ -90,7 +90,7 @@ def _seed_actors(number: int) -> None:
     """Bulk-insert published actors, distributed like the département's population."""
     from django.db import connection, transaction
 
-    from boucle.foundation.actors.engine import vocabulary
+    from boucle.foundation.actors import engine as actors_engine
     from boucle.foundation.actors.models import Actor, Keyword, Subject
     from boucle.foundation.lifecycle.models import Contribution
     from boucle.foundation.situations import actions as situations_actions
@@ -125,7 +125,7 @@ def _seed_actors(number: int) -> None:
                 Keyword(actor_id=actor.pk, side=side, key=key)
                 for actor in actors
                 for side in SIDES[1:]
-                for key in vocabulary.extract_keywords(getattr(actor, side))
+                for key in actors_engine.extract_keywords(getattr(actor, side))
             )
             Subject.objects.bulk_create(
                 Subject(actor_id=row.pk, theme_id=theme, side=side)

@@ -24,10 +24,10 @@ def main() -> None:
     ground.setup_database("report", fresh=True)
     text = Path(sys.argv[1]).read_text(encoding="utf-8") if sys.argv[1:] else _load_default_text()
     user, territory = _seed_coordinator()
-    from boucle.after.library.reports.actions import drafts
+    from boucle.after.library.reports import actions as reports_actions
 
     before = time.perf_counter()
-    draft = drafts.create_draft(territory=territory, user=user, words=text, form_key=uuid.uuid4())
+    draft = reports_actions.create_draft(territory=territory, user=user, words=text, form_key=uuid.uuid4())
     elapsed = time.perf_counter() - before
     figures.report(f"parsing {len(text):,} characters", elapsed, "s", at_most=MAX_PARSE_SECONDS)
     _measure_publication(draft, user)
@@ -35,10 +35,10 @@ def main() -> None:
 
 def _measure_publication(draft: Any, user: Any) -> None:
     """Publish one session per run, as the worker does; then insert the same rows with the driver alone."""
-    from boucle.after.library.reports.actions import publish
+    from boucle.after.library.reports import actions as reports_actions
     from boucle.foundation.lifecycle.models import Contribution
 
-    queued = publish.queue_draft(draft=draft, user=user)
+    queued = reports_actions.queue_draft(draft=draft, user=user)
     with raw.capture_inserts() as statements:
         durations = list(_time_worker_runs(queued))
         Contribution.objects.update(source_key="")  # copies would otherwise be duplicates

@@ -56,8 +56,8 @@ def _seed_consultation() -> Any:
     from boucle.foundation.territories import data
     from boucle.foundation.territories.models import Territory
     from boucle.together.consultations.enums import Access, ItemType, Method
-    from boucle.together.consultations.rounds.actions import rounds
-    from boucle.together.consultations.setup.actions import consultation
+    from boucle.together.consultations.rounds import actions as rounds_actions
+    from boucle.together.consultations.setup import actions as setup_actions
 
     territories_actions.load_territories(places=data.list_places(countries=["FR"], departments=["69"]))
     territory = Territory.objects.get(code=TOWN)
@@ -66,7 +66,7 @@ def _seed_consultation() -> Any:
     accounts_actions.grant_scope(
         user=user, offer=accounts_rules.ScopeOffer(territory, None, Post.COORDINATOR, frozenset(Right))
     )
-    row = consultation.create_consultation(
+    row = setup_actions.create_consultation(
         territory=territory,
         user=user,
         title="Une conversation inventée",
@@ -76,11 +76,11 @@ def _seed_consultation() -> Any:
         is_hidden=False,
     )
     items = [
-        consultation.add_item(consultation=row, user=user, type=ItemType.STATEMENT, text=f"Phrase {number}.")
+        setup_actions.add_item(consultation=row, user=user, type=ItemType.STATEMENT, text=f"Phrase {number}.")
         for number in range(STATEMENTS)
     ]
-    planned = rounds.plan_round(consultation=row, user=user, items=items)
-    rounds.open_round(round=planned, by=rules.Principal(user=user))
+    planned = rounds_actions.plan_round(consultation=row, user=user, items=items)
+    rounds_actions.open_round(round=planned, by=rules.Principal(user=user))
     row.refresh_from_db()
     _seed_participants(row, items)
     return row
@@ -126,10 +126,10 @@ def _run_map_process(consultation_id: int) -> Iterator[list[bytes]]:
 
 def _recompute_forever() -> None:
     ground.setup_database("votes")
+    from boucle.together.consultations import queries as consultations_queries
     from boucle.together.consultations.opinions import maps as opinions_maps
-    from boucle.together.consultations.queries import lookups
 
-    consultation = lookups.select_consultations().get(pk=int(os.environ[CONSULTATION_VARIABLE]))
+    consultation = consultations_queries.select_consultations().get(pk=int(os.environ[CONSULTATION_VARIABLE]))
     while True:
         opinions_maps.refresh_map(consultation)
         sys.stdout.write("map\n")

@@ -8,7 +8,7 @@ from unittest import mock
 from django.db import connection, connections
 from django.test import Client
 
-from boucle.foundation.open_items.actions import store
+from boucle.foundation.open_items import actions as open_items_actions
 
 
 def uncounted() -> AbstractContextManager[Any]:
@@ -23,7 +23,7 @@ def settling_client() -> Iterator[None]:
     def request(client: Client, **options: Any) -> Any:
         if connection.in_atomic_block and not connection.needs_rollback and not _is_blocked():
             with uncounted():
-                store.settle_leftovers()
+                open_items_actions.settle_leftovers()
         return send(client, **options)
 
     with mock.patch.object(Client, "request", request):

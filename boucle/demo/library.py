@@ -9,7 +9,7 @@ from typing import Any
 from boucle.after.library.articles import actions as articles_actions
 from boucle.after.library.models import Article
 from boucle.after.library.notebooks import actions as notebooks_actions
-from boucle.after.library.reports.actions import drafts, publish
+from boucle.after.library.reports import actions as reports_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -58,7 +58,7 @@ def _seed_article(territory: Territory, user: User, row: dict[str, Any], reuse_o
 
 def _seed_sessions(territory: Territory, user: User) -> None:
     report_text = (DATA_DIR / "report.txt").read_text(encoding="utf-8")
-    draft = drafts.create_draft(territory=territory, user=user, words=report_text, form_key=uuid.uuid4())
+    draft = reports_actions.create_draft(territory=territory, user=user, words=report_text, form_key=uuid.uuid4())
     sessions = [
         {
             "title": each["title"],
@@ -68,8 +68,10 @@ def _seed_sessions(territory: Territory, user: User) -> None:
         }
         for each in draft.found["sessions"]
     ]
-    drafts.correct_draft(draft=draft, user=user, title=draft.title, preface=draft.found["preface"], sessions=sessions)
-    publish.publish_draft(draft=draft, user=user)
+    reports_actions.correct_draft(
+        draft=draft, user=user, title=draft.title, preface=draft.found["preface"], sessions=sessions
+    )
+    reports_actions.publish_draft(draft=draft, user=user)
 
 
 def _seed_notebook(territory: Territory, user: User) -> None:

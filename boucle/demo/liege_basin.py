@@ -12,8 +12,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access, ItemType, Method
-from boucle.together.consultations.rounds.actions import rounds
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.rounds import actions as rounds_actions
+from boucle.together.consultations.setup import actions as setup_actions
 
 TROOZ = "BE-62122"
 DATA_DIR = seed.DATA_DIR / "liege"
@@ -88,7 +88,7 @@ def _attach_dominos(plan: Plan, inventory: Inventory, user: User) -> None:
 
 def _seed_consultation(plan: Plan, user: User) -> None:
     with clock.freeze(clock.now() - OPENED_AGO):
-        consultation = setup_consultation.create_consultation(
+        consultation = setup_actions.create_consultation(
             territory=plan.territory,
             user=user,
             title=QUESTION,
@@ -97,12 +97,12 @@ def _seed_consultation(plan: Plan, user: User) -> None:
             access=Access.PUBLIC,
             about=get_section(plan, SHELTERS_SECTION).contribution,
         )
-        setup_consultation.update_rule(consultation=consultation, user=user, rule=RULE)
+        setup_actions.update_rule(consultation=consultation, user=user, rule=RULE)
         items = [
-            setup_consultation.add_item(consultation=consultation, user=user, type=ItemType.OPTION, text=text)
+            setup_actions.add_item(consultation=consultation, user=user, type=ItemType.OPTION, text=text)
             for text in OPTIONS
         ]
-        planned = rounds.plan_round(
+        planned = rounds_actions.plan_round(
             consultation=consultation, user=user, items=items, closes_at=clock.now() + ROUND_DURATION
         )
-        rounds.open_round(round=planned, by=rules.Principal(user=user))
+        rounds_actions.open_round(round=planned, by=rules.Principal(user=user))

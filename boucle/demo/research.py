@@ -5,7 +5,7 @@ from datetime import timedelta
 from typing import Any
 
 from boucle.after.library.models import Draft
-from boucle.after.library.reports.actions import publish
+from boucle.after.library.reports import actions as reports_actions
 from boucle.after.library.sessions import actions as sessions_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.actors.models import Actor
@@ -36,7 +36,7 @@ def seed_research(content: dict[str, Any], *, territory: Territory, user: User) 
     for source, relation, target in content["relations"]:
         mapping_actions.add_relation(source=mapped[source], target=mapped[target], relation=relation, user=user)
     with clock.freeze(clock.now() - PUBLISHED_AGO):
-        publish.publish_draft(draft=_seed_session(territory, user, content, "published", profiles), user=user)
+        reports_actions.publish_draft(draft=_seed_session(territory, user, content, "published", profiles), user=user)
     _seed_session(territory, user, content, "in_progress", profiles)
 
 

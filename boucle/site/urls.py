@@ -6,11 +6,11 @@ from boucle.site.data_rights import views as data_rights_views
 from boucle.site.departures.views import end_access
 from boucle.site.group import views as group_views
 from boucle.site.group.access import edit_group_access
-from boucle.site.membership.views import joining, leaving, profile
+from boucle.site.membership import views as membership_views
 from boucle.site.participation.codes import enter_code
 from boucle.site.participation.views import choose_project, project_list
+from boucle.site.setup import views as setup_views
 from boucle.site.setup.datasets.views import commune_dataset_list, dataset_list
-from boucle.site.setup.views import administration, api_keys, checklist, logos, settings, themes
 from boucle.site.views import home, languages, legal, pages, tools
 
 app_name = "site"
@@ -40,23 +40,23 @@ urlpatterns = [
     path("charter/", pages.charter, name="charter"),
     path("guide/", pages.guide_list, name="guides"),
     path("guide/<str:role>/", pages.guide_detail, name="guide"),
-    path("logo/<slug:key>.webp", logos.logo_image, name="logo"),
-    path("t/<slug:slug>/logo/", profile.edit_profile, name="territory_logo"),
-    path("t/<slug:slug>/settings/", profile.edit_profile, name="territory_settings"),
+    path("logo/<slug:key>.webp", setup_views.logo_image, name="logo"),
+    path("t/<slug:slug>/logo/", membership_views.edit_profile, name="territory_logo"),
+    path("t/<slug:slug>/settings/", membership_views.edit_profile, name="territory_settings"),
     path("t/<slug:slug>/town/found/sources/", commune_dataset_list, name="commune_datasets"),
-    path("t/<slug:slug>/membership/", leaving.membership_detail, name="membership"),
-    path("t/<slug:slug>/membership/archive/", leaving.download_archive, name="commune_archive"),
-    path("t/<slug:slug>/membership/leave/", leaving.leave_group, name="leave_group"),
-    path("t/<slug:slug>/membership/stay/", leaving.cancel_departure, name="cancel_departure"),
-    path("t/<slug:slug>/invite/", joining.invite_commune, name="invite_commune"),
+    path("t/<slug:slug>/membership/", membership_views.membership_detail, name="membership"),
+    path("t/<slug:slug>/membership/archive/", membership_views.download_archive, name="commune_archive"),
+    path("t/<slug:slug>/membership/leave/", membership_views.leave_group, name="leave_group"),
+    path("t/<slug:slug>/membership/stay/", membership_views.cancel_departure, name="cancel_departure"),
+    path("t/<slug:slug>/invite/", membership_views.invite_commune, name="invite_commune"),
     path("account/people/end-access/<int:number>/", end_access, name="end_access"),
-    path("setup/", checklist.checklist, name="setup"),
-    path("setup/administrators/", administration.administrator_list, name="administrators"),
-    path("setup/backups/", administration.backup_list, name="backups"),
-    path("setup/backups/<str:name>", administration.download_backup, name="backup"),
-    path("setup/api-keys/", api_keys.key_list, name="api_keys"),
+    path("setup/", setup_views.checklist, name="setup"),
+    path("setup/administrators/", setup_views.administrator_list, name="administrators"),
+    path("setup/backups/", setup_views.backup_list, name="backups"),
+    path("setup/backups/<str:name>", setup_views.download_backup, name="backup"),
+    path("setup/api-keys/", setup_views.key_list, name="api_keys"),
     path("setup/map-data/", dataset_list, name="datasets"),
-    path("setup/themes/", themes.edit_themes, name="themes"),
-    path("setup/themes/<slug:slug>/", themes.edit_themes, name="theme"),
-    path("setup/settings/<slug:key>/", settings.edit_settings, name="settings"),
+    path("setup/themes/", setup_views.edit_themes, name="themes"),
+    path("setup/themes/<slug:slug>/", setup_views.edit_themes, name="theme"),
+    path("setup/settings/<slug:key>/", setup_views.edit_settings, name="settings"),
 ]

@@ -11,8 +11,8 @@ from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Consultation, Item, Participant, Round
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.rounds.actions import rounds
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.rounds import actions as rounds_actions
+from boucle.together.consultations.setup import actions as setup_actions
 from tests.factories import accounts, contributions
 
 numbers = itertools.count(1)
@@ -28,7 +28,7 @@ def consultation(
 ) -> Consultation:
     """One in preparation, held by a coordinator of its territory."""
     place = territory or contributions.commune()
-    return setup_consultation.create_consultation(
+    return setup_actions.create_consultation(
         territory=place,
         user=user or accounts.coordinator(place),
         title=f"Que faire avant une coupure {next(numbers)} ?",
@@ -45,7 +45,7 @@ def facilitator(row: Consultation) -> User:
 
 
 def item(row: Consultation, type: ItemType = ItemType.SCALE, text: str = "", **fields: Any) -> Item:  # noqa: A002  # the model's own name
-    return setup_consultation.add_item(
+    return setup_actions.add_item(
         consultation=row,
         user=facilitator(row),
         type=type,
@@ -57,19 +57,19 @@ def item(row: Consultation, type: ItemType = ItemType.SCALE, text: str = "", **f
 def open_round(row: Consultation, items: list[Item] | None = None, **fields: Any) -> Round:
     """A round that is open, asking these items (one on a scale when none is given)."""
     user = facilitator(row)
-    planned = rounds.plan_round(consultation=row, user=user, items=items or [item(row)], **fields)
-    opened = rounds.open_round(round=planned, by=lifecycle_rules.Principal(user=user))
+    planned = rounds_actions.plan_round(consultation=row, user=user, items=items or [item(row)], **fields)
+    opened = rounds_actions.open_round(round=planned, by=lifecycle_rules.Principal(user=user))
     row.refresh_from_db()
     return opened
 
 
 def close_round(round_: Round) -> Round:
     user = facilitator(round_.consultation)
-    return rounds.close_round(round=round_, by=lifecycle_rules.Principal(user=user))
+    return rounds_actions.close_round(round=round_, by=lifecycle_rules.Principal(user=user))
 
 
 def close(row: Consultation) -> Consultation:
-    return rounds.close_consultation(consultation=row, by=lifecycle_rules.Principal(user=facilitator(row)))
+    return rounds_actions.close_consultation(consultation=row, by=lifecycle_rules.Principal(user=facilitator(row)))
 
 
 def invited(row: Consultation, number: int = 2, **fields: Any) -> list[panel_actions.Invitation]:

@@ -5,7 +5,7 @@ from typing import Any
 
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.models import Consultation, Group, Item, Participant, Round
-from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.setup import actions as setup_actions
 from tests.factories import consultations
 
 Column = Sequence[Any]  # each person's answer to one item; "away" submits nothing
@@ -16,7 +16,7 @@ SECOND: tuple[Column, ...] = ((8, 7, 7, 7, 8, 8, AWAY), (1, 5, 9, 1, 9, 4, AWAY)
 
 def families(row: Consultation, *names: str) -> list[Group]:
     user = consultations.facilitator(row)
-    return [consultation.add_group(consultation=row, user=user, name=name) for name in names]
+    return [setup_actions.add_group(consultation=row, user=user, name=name) for name in names]
 
 
 def answer(

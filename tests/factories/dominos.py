@@ -8,7 +8,7 @@ from typing import Any
 from boucle.before.dominos.inventory import actions as inventory_actions
 from boucle.before.dominos.measures import actions as measures_actions
 from boucle.before.dominos.models import Dependency, Inventory, Schedule, Service
-from boucle.before.dominos.queries.figures import FigureSource
+from boucle.before.dominos.queries import FigureSource
 from boucle.before.dominos.schedules import actions as schedules_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock

@@ -4,7 +4,7 @@ import uuid
 from typing import Any
 
 from boucle.after.library.models import Article, Draft
-from boucle.after.library.reports.actions import drafts, publish
+from boucle.after.library.reports import actions as reports_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories import actions as territories_actions
@@ -101,7 +101,7 @@ def article(state: State = State.PUBLISHED, *, territory: Territory | None = Non
 def draft(words: str = REPORT, *, territory: Territory | None = None, user: User | None = None) -> Draft:
     here = territory or place()
     keeper = user or accounts.coordinator(here)
-    return drafts.create_draft(territory=here, user=keeper, words=words, form_key=uuid.uuid4())
+    return reports_actions.create_draft(territory=here, user=keeper, words=words, form_key=uuid.uuid4())
 
 
 def session(*, territory: Territory | None = None, agreed: bool = True) -> Article:
@@ -110,7 +110,7 @@ def session(*, territory: Territory | None = None, agreed: bool = True) -> Artic
     keeper = accounts.coordinator(here)
     made = draft(territory=here, user=keeper)
     corrected(made, keeper, agreed=agreed)
-    row = publish.publish_draft(draft=made, user=keeper)
+    row = reports_actions.publish_draft(draft=made, user=keeper)
     return Article.objects.select_related("contribution__territory").get(pk=row.pk)
 
 
@@ -124,6 +124,6 @@ def corrected(made: Draft, keeper: User, *, agreed: bool) -> Draft:
         }
         for each in made.found["sessions"]
     ]
-    return drafts.correct_draft(
+    return reports_actions.correct_draft(
         draft=made, user=keeper, title=made.title, preface=made.found["preface"], sessions=sessions
     )

@@ -4,8 +4,8 @@ from django.db import transaction
 
 from boucle.during.crisis.open_items import queries, ranking, worklist
 from boucle.foundation.core.open_items import OpenItem
+from boucle.foundation.open_items import actions as open_items_actions
 from boucle.foundation.open_items import queries as stored_queries
-from boucle.foundation.open_items.actions import store
 
 
 def list_items(*kinds: str) -> list[OpenItem]:
@@ -21,11 +21,11 @@ def list_unattended(**filters) -> list[OpenItem]:
 @transaction.atomic
 def list_differences_under_lock() -> list[str]:
     """For a site whose server and worker are writing meanwhile."""
-    store.settle()
+    open_items_actions.settle()
     return list_differences()
 
 
 def list_differences() -> list[str]:
     """Return the keys of the stored items that a rebuild would change."""
-    store.settle_leftovers()
+    open_items_actions.settle_leftovers()
     return stored_queries.compare(stored_queries.list_all_records()).keys

@@ -4,8 +4,8 @@ from datetime import date
 
 from boucle.before.plans import actions
 from boucle.before.plans.enums import MilestoneType
+from boucle.before.plans.law import actions as law_actions
 from boucle.before.plans.law import checklists
-from boucle.before.plans.law.actions import adoption
 from boucle.before.plans.models import Milestone, Plan, Section
 from tests.factories import plans
 
@@ -15,14 +15,14 @@ PCS = (date(2005, 9, 16), date(2022, 6, 22), date(2022, 12, 10))
 
 def plan_with_checklist(plan: Plan | None = None, code: str = "pgui", version: date = PGUI) -> Plan:
     row = plan or plans.plan()
-    adoption.adopt_checklist(plan=row, user=plans.manager(row), code=code, version=version)
+    law_actions.adopt_checklist(plan=row, user=plans.manager(row), code=code, version=version)
     return row
 
 
 def tagged(section: Section, *points: str, part: tuple[str, ...] = (), code: str = "pgui") -> Section:
     """A section that answers these points."""
     answered = {**dict.fromkeys(points, False), **dict.fromkeys(part, True)}
-    adoption.set_section_points(section=section, user=plans.manager(section.plan), code=code, points=answered)
+    law_actions.set_section_points(section=section, user=plans.manager(section.plan), code=code, points=answered)
     return section
 
 

@@ -14,7 +14,7 @@ from boucle.after.lessons.loop import reminders as loop_reminders
 from boucle.after.lessons.models import Lesson
 from boucle.after.lessons.testimonies import emails
 from boucle.before.plans.enums import NoteResolution
-from boucle.before.plans.law.actions import reminders
+from boucle.before.plans.law import actions as law_actions
 from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.commons.moderation import jobs as moderation_jobs
@@ -239,7 +239,7 @@ def queue_plan_and_lesson_emails(user: User) -> None:
     tasks.late(section.plan.territory, by=user, owner=user)
     with clock.freeze((clock.now() + timedelta(days=1)).replace(hour=10)):
         messages_reminders.remind_overdue_tasks()
-    reminders.send_reminders()
+    law_actions.send_reminders()
     with clock.freeze(clock.now() + timedelta(days=200)):
         loop_reminders.send_reminders()
 

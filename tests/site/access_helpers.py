@@ -21,7 +21,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 from boucle.site.access import routes
-from boucle.together.consultations.setup.actions import team
+from boucle.together.consultations.setup import actions as setup_actions
 from tests import scenes
 from tests.factories import (
     accounts,
@@ -67,7 +67,9 @@ def town() -> Town:
     section = plan_entries.section(Content.DIRECTORY, plan, keeper=leaver)
     plan_entries.entry(section, ContactDetails(name=leaver.name, email=leaver.email, phone="0639980001"))
     consultation = consultations.consultation(territory=place, user=leaver)
-    coder = team.add_coder(consultation=consultation, user=leaver, email="out@example.org", is_facilitator=True)
+    coder = setup_actions.add_coder(
+        consultation=consultation, user=leaver, email="out@example.org", is_facilitator=True
+    )
     activation = plan_active.activation(plan_active.scenario(plan), nature=Nature.REAL)
     room = crisis_actions.get_or_create_room(activation.situation)
     crisis_actions.take_seat(room=room, user=leaver, role="Standard")

@@ -9,7 +9,7 @@ from typing import Any
 
 from django.test import Client
 
-from boucle.after.library.reports.actions import publish
+from boucle.after.library.reports import actions as reports_actions
 from boucle.commons.search.counts import actions as counts_actions
 from boucle.during.initiatives.actions import visitors
 from boucle.foundation.core import counters
@@ -121,7 +121,7 @@ def plant_lessons(town: Town) -> None:
 def plant_library(town: Town) -> None:
     keeper = accounts.coordinator(town.place)
     draft = library.draft(REPORT, territory=town.place, user=keeper)
-    report = publish.publish_draft(draft=draft, user=keeper)
+    report = reports_actions.publish_draft(draft=draft, user=keeper)
     sheets = report.sheet.parts.select_related("contribution")
     every = [report, *(each.contribution for each in sheets)]
     every += [part.contribution for each in sheets for part in each.parts.select_related("contribution")]

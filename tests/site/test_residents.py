@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from boucle.commons.moderation.forms.situation import build_initial_texts
+from boucle.commons.moderation.forms import build_initial_texts
 from boucle.commons.search.fulltext import excerpts
 from boucle.during.initiatives.actions import visitors
 from boucle.during.initiatives.models import Initiative

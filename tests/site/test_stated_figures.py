@@ -8,8 +8,8 @@ from django.utils import translation
 from boucle.after.library.references import views as references_views
 from boucle.before.dominos.files import forms as files_forms
 from boucle.before.plans.activation.actions.exercises import FIRST_INJECT_MINUTE, INJECT_INTERVAL_MINUTES, MAX_LESSONS
+from boucle.before.plans.law import actions as law_actions
 from boucle.before.plans.law import deadlines
-from boucle.before.plans.law.actions import reminders
 from boucle.commons.moderation.queries import dashboard
 from boucle.commons.opendata import forms as opendata_forms
 from boucle.commons.search import enums as search_enums
@@ -61,7 +61,10 @@ STATED: dict[str, tuple[Any, Any]] = {
     " months. The rest is archived and can be read in the archive.": (180 * DAY, decide.DEFAULT_REVIEW_PERIOD),
     "Completed by me in the last two weeks": (14 * DAY, tasks_views.RECENT_PERIOD),
     "You coordinate these plans. Reminders are sent two months and two weeks before each "
-    "deadline, and once if it is overdue.": ((60, 14), (reminders.FIRST_REMINDER_DAYS, reminders.SECOND_REMINDER_DAYS)),
+    "deadline, and once if it is overdue.": (
+        (60, 14),
+        (law_actions.FIRST_REMINDER_DAYS, law_actions.SECOND_REMINDER_DAYS),
+    ),
     "Deadlines, reviews and exercises, with a reminder two weeks before.": (14 * DAY, deadlines.ALARM_LEAD_TIME),
     "The finding becomes an inject: the first after fifteen minutes, then one every twenty.": (
         (15, 20),

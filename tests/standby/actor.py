@@ -34,7 +34,7 @@ from boucle.during.crisis.signals.reporting import actions as reporting
 from boucle.during.crisis.teams.actions import resources
 from boucle.during.crisis.teams.stocks import list_stocks
 from boucle.during.crisis.workspace.actions import start
-from boucle.during.crisis.workspace.queries.start import find_same_crisis
+from boucle.during.crisis.workspace.queries import find_same_crisis
 from boucle.during.mutual_aid.calls import actions as calls
 from boucle.during.mutual_aid.enums import Outcome
 from boucle.during.mutual_aid.models import Callee, RegisteredPerson

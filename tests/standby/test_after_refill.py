@@ -19,7 +19,7 @@ from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.signals.actions import ingest
 from boucle.foundation.core import clock
-from boucle.foundation.open_items.actions import store
+from boucle.foundation.open_items import actions as open_items_actions
 from boucle.foundation.open_items.models import Item
 from boucle.foundation.server.actions.restores import mark_restored
 from boucle.foundation.server.backups import state
@@ -86,7 +86,7 @@ def test_an_arrival_picked_on_both_sides_counts_once(crew, was_apart, present):
 @pytest.mark.skipif(connection.vendor != "sqlite", reason="the laptop runs on SQLite")
 def test_a_row_that_the_site_changed_updates_the_laptops_open_items(crew):
     entries.create_entry(room=crew.room, draft=entries.EntryDraft("Où est le car ?", kind=EntryKind.QUESTION))
-    store.rebuild()
+    open_items_actions.rebuild()
     assert Item.objects.filter(kind="log_entry").exists()
     old = changes.load_row(Situation, crew.room.pk)
     closed = old | {"closed_at": clock.now(), "closed_by_id": crew.mayor.pk}

@@ -16,8 +16,8 @@ class LessonsConfig(AppConfig):
     label = "lessons"
 
     def ready(self) -> None:
+        from boucle.after.lessons import queries
         from boucle.after.lessons.loop import reminders
-        from boucle.after.lessons.queries import related
         from boucle.after.lessons.steps import jobs
         from boucle.after.lessons.steps.actions import changes
         from boucle.before.plans import events as plans_events
@@ -26,7 +26,7 @@ class LessonsConfig(AppConfig):
 
         registry.register_kind(_build_testimony_kind())
         registry.register_kind(_build_lesson_kind())
-        plans_registry.LESSON_PROVIDERS.append(related.list_related_lessons)
+        plans_registry.LESSON_PROVIDERS.append(queries.list_related_lessons)
         plans_events.note_answered.connect(changes.record_accepted_proposal)
         registry.register_job(
             registry.Job(
@@ -41,10 +41,8 @@ class LessonsConfig(AppConfig):
 def _build_testimony_kind() -> "registry.Kind":
     from django.utils.translation import gettext_lazy as _
 
-    from boucle.after.lessons import exports
-    from boucle.after.lessons.actions import content
+    from boucle.after.lessons import actions, exports, queries
     from boucle.after.lessons.models import Testimony
-    from boucle.after.lessons.queries import fields
     from boucle.after.lessons.testimonies import rules as testimonies_rules
     from boucle.foundation.lifecycle import registry
 
@@ -55,17 +53,17 @@ def _build_testimony_kind() -> "registry.Kind":
         label=_("testimony"),
         plural=_("testimonies"),
         model=Testimony,
-        content=fields.get_testimony_content,
-        apply=content.save_testimony_content,
+        content=queries.get_testimony_content,
+        apply=actions.save_testimony_content,
         labels=exports.LABELS,
         columns=exports.TESTIMONY_COLUMNS,
         url_name="lessons:testimony",
         follow_name="lessons:follow",
         review_days=REVIEW_DAYS,
         archives_when_overdue=False,
-        format_value=fields.format_field,
+        format_value=queries.format_field,
         is_silent=lambda contribution: not contribution.testimony.may_quote,
-        panels=(fields.build_testimony_panel,),
+        panels=(queries.build_testimony_panel,),
         check=testimonies_rules.check_embargo,
     )
 
@@ -73,10 +71,8 @@ def _build_testimony_kind() -> "registry.Kind":
 def _build_lesson_kind() -> "registry.Kind":
     from django.utils.translation import gettext_lazy as _
 
-    from boucle.after.lessons import exports
-    from boucle.after.lessons.actions import content
+    from boucle.after.lessons import actions, exports, queries
     from boucle.after.lessons.models import Lesson
-    from boucle.after.lessons.queries import fields
     from boucle.after.lessons.register import publication
     from boucle.foundation.lifecycle import registry
 
@@ -87,10 +83,10 @@ def _build_lesson_kind() -> "registry.Kind":
         label=_("lesson"),
         plural=_("lessons"),
         model=Lesson,
-        content=fields.get_lesson_content,
-        apply=content.save_lesson_content,
+        content=queries.get_lesson_content,
+        apply=actions.save_lesson_content,
         labels=exports.LABELS,
-        search_text=fields.get_lesson_search_text,
+        search_text=queries.get_lesson_search_text,
         render_markdown=publication.render_lesson,
         columns=exports.COLUMNS,
         lookups=exports.LOOKUPS,
@@ -98,5 +94,5 @@ def _build_lesson_kind() -> "registry.Kind":
         is_moderated=False,
         review_days=REVIEW_DAYS,
         archives_when_overdue=False,
-        format_value=fields.format_field,
+        format_value=queries.format_field,
     )

@@ -5,7 +5,7 @@ from django.urls import path
 from boucle.after.lessons.loop import views as loop_views
 from boucle.after.lessons.register import neighbours
 from boucle.after.lessons.register import views as register_views
-from boucle.after.lessons.reviews.views import formats, reviews
+from boucle.after.lessons.reviews import views as reviews_views
 from boucle.after.lessons.steps.views import dashboard, steps
 from boucle.after.lessons.testimonies import views as testimonies_views
 from boucle.after.lessons.testimonies.views import PAGES
@@ -18,7 +18,7 @@ staff_patterns = [
     path(f"{LESSONS}work/new/", dashboard.create_lesson, name="begin"),
     path(f"{LESSONS}work/neighbours/", neighbours.lesson_list, name="neighbours"),
     path(f"{LESSONS}work/enter/", dashboard.enter_testimony, name="enter"),
-    path(f"{LESSONS}work/review/", reviews.create_review, name="review_new"),
+    path(f"{LESSONS}work/review/", reviews_views.create_review, name="review_new"),
     path("testimonies/<str:reference>/embargo/", dashboard.edit_embargo, name="embargo"),
     path(f"{LESSON}analyse/", steps.analyse_lesson, name="analyse"),
     path(f"{LESSON}publish/", steps.publish_lesson, name="publish"),
@@ -49,11 +49,11 @@ urlpatterns = [
     path(LESSONS, register_views.lesson_list, name="list"),
     path(f"{LESSONS}loop/", loop_views.loop_detail, name="loop"),
     path(f"{LESSONS}errors/", loop_views.error_list, name="errors"),
-    path(f"{LESSONS}reviews/", reviews.review_list, name="reviews"),
-    path(f"{LESSONS}reviews/<int:number>/", reviews.review_detail, name="review"),
-    path(f"{LESSONS}formats/", formats.format_list, name="formats"),
-    path(f"{LESSONS}formats/<slug:name>.pdf", formats.download_format, name="format_pdf"),
-    path(f"{LESSONS}formats/<slug:name>/", formats.format_detail, name="format"),
+    path(f"{LESSONS}reviews/", reviews_views.review_list, name="reviews"),
+    path(f"{LESSONS}reviews/<int:number>/", reviews_views.review_detail, name="review"),
+    path(f"{LESSONS}formats/", reviews_views.format_list, name="formats"),
+    path(f"{LESSONS}formats/<slug:name>.pdf", reviews_views.download_format, name="format_pdf"),
+    path(f"{LESSONS}formats/<slug:name>/", reviews_views.format_detail, name="format"),
     path("l/<str:reference>/", register_views.lesson_detail, name="lesson"),
     path("testimonies/<str:reference>/", register_views.testimony_detail, name="testimony"),
 ]

@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as _
 
 from boucle.after.library.enquiries.actions import RETENTION
-from boucle.after.library.reports.actions import drafts
+from boucle.after.library.reports import actions as reports_actions
 from boucle.foundation.lifecycle.data_inventory import CONTRIBUTIONS
 from boucle.foundation.personal_data.enums import Basis
 from boucle.foundation.personal_data.registry import Activity, Purge, Table, declare, declare_impersonal
@@ -15,7 +15,7 @@ declare(
     Table("library.Notebook", text="introduction", territory="territory"),
     Table("library.Entry", text="why", territory="notebook__territory"),
     Table("library.Picture", "image", "description", "contribution__territory"),
-    Purge("library drafts", drafts.purge_drafts),
+    Purge("library drafts", reports_actions.purge_drafts),
 )
 declare(
     Activity(

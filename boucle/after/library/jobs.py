@@ -6,8 +6,8 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 
 from boucle.after.library.references import actions as references_actions
+from boucle.after.library.reports import actions as reports_actions
 from boucle.after.library.reports import queries as reports_queries
-from boucle.after.library.reports.actions import publish
 
 logger = logging.getLogger("boucle.work")
 LINK_BATCH_SIZE = 20
@@ -28,14 +28,14 @@ def publish_next_queued_session() -> int:
 
 def _publish_or_return_to_review(draft_id: int) -> int:
     try:
-        return publish.publish_next_session(draft_id=draft_id)
+        return reports_actions.publish_next_session(draft_id=draft_id)
     except Exception:  # one failing report must not block the queue
         logger.warning("report import failed", extra={"draft": draft_id}, exc_info=True)
         problem = _(
             "An error occurred on the next session, which was not published. Publish again; if the error persists, "
             "contact the site administrator."
         )
-        publish.return_to_review(draft_id=draft_id, problem=problem)
+        reports_actions.return_to_review(draft_id=draft_id, problem=problem)
         return 0
 
 

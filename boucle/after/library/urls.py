@@ -2,8 +2,8 @@
 
 from django.urls import path
 
-from boucle.after.library.articles.views import detail, listing, submit
-from boucle.after.library.articles.views.submit import PAGES
+from boucle.after.library.articles import views as articles_views
+from boucle.after.library.articles.views import PAGES
 from boucle.after.library.enquiries import views as enquiries_views
 from boucle.after.library.notebooks import views as notebooks_views
 from boucle.after.library.publications import views as publications_views
@@ -48,19 +48,19 @@ urlpatterns = [
     path("notebooks/<slug:slug>/entries/<int:entry>/edit/", notebooks_views.adapt_entry, name="adapt_entry"),
     path("notebooks/<slug:slug>/", notebooks_views.notebook_detail, name="notebook"),
     path("notebooks/<slug:slug>/leaflet.pdf", notebooks_views.download_leaflet, name="notebook_leaflet"),
-    path("notebooks/<slug:slug>/propose/", submit.propose_for_notebook, name="propose_for_notebook"),
+    path("notebooks/<slug:slug>/propose/", articles_views.propose_for_notebook, name="propose_for_notebook"),
     path("notebooks/<slug:slug>/edit/", notebooks_views.edit_notebook, name="edit_notebook"),
     path("notebooks/<slug:slug>/add/", notebooks_views.add_entry, name="add_to_notebook"),
     path("notebooks/<slug:slug>/entries/<int:entry>/", notebooks_views.move_or_remove_entry, name="arrange_notebook"),
     path("notebooks/<slug:slug>/document/<str:name>/", notebooks_views.download_notebook, name="notebook_document"),
     # List and read articles
-    path("t/<slug:slug>/library/", listing.article_list, name="list"),
-    path("b/<str:reference>/", detail.article_detail, name="sheet"),
-    path("b/<str:reference>/versions/", detail.article_history, name="versions"),
-    path("b/<str:reference>/images/<str:key>.webp", detail.article_image, name="picture"),
+    path("t/<slug:slug>/library/", articles_views.article_list, name="list"),
+    path("b/<str:reference>/", articles_views.article_detail, name="sheet"),
+    path("b/<str:reference>/versions/", articles_views.article_history, name="versions"),
+    path("b/<str:reference>/images/<str:key>.webp", articles_views.article_image, name="picture"),
     # Submit and follow an article
-    path("t/<slug:slug>/library/propose/", submit.create_article, name="propose"),
-    path("b/<str:reference>/reuse/", submit.create_reuse, name="reuse"),
+    path("t/<slug:slug>/library/propose/", articles_views.create_article, name="propose"),
+    path("b/<str:reference>/reuse/", articles_views.create_reuse, name="reuse"),
     path("sheet/<str:secret>/", PAGES.follow, name="follow"),
     path("sheet/<str:secret>/revise/", PAGES.revise, name="revise"),
     path("sheet/<str:secret>/verify/", PAGES.verify, name="verify"),

@@ -18,7 +18,7 @@ class PlansConfig(AppConfig):
 
     def ready(self) -> None:
         from boucle.before.plans.activation.actions import injects
-        from boucle.before.plans.law.actions import reminders
+        from boucle.before.plans.law import actions as law_actions
         from boucle.foundation.lifecycle import registry
 
         _register_kinds()
@@ -27,7 +27,7 @@ class PlansConfig(AppConfig):
         _register_records()
         _register_map_layers()
         registry.register_periodic(
-            registry.PeriodicTask("plan reminders", REMINDER_INTERVAL_SECONDS, reminders.send_reminders)
+            registry.PeriodicTask("plan reminders", REMINDER_INTERVAL_SECONDS, law_actions.send_reminders)
         )
         registry.register_periodic(registry.PeriodicTask("injects", INJECT_INTERVAL_SECONDS, injects.play_due_injects))
 
@@ -127,14 +127,14 @@ def _register_team() -> None:
 
 
 def _register_records() -> None:
+    from boucle.before.plans.entries import actions as entries_actions
     from boucle.before.plans.entries import uses
-    from boucle.before.plans.entries.actions import listing, milestones
     from boucle.before.plans.leaflet import actions as leaflet_actions
     from boucle.before.town import events, registry
 
-    events.entries_changed.connect(listing.follow_change)
+    events.entries_changed.connect(entries_actions.follow_change)
     events.entries_changed.connect(leaflet_actions.follow_records)
-    events.contacts_confirmed.connect(milestones.record_yearly_check)
+    events.contacts_confirmed.connect(entries_actions.record_yearly_check)
     registry.USE_FINDERS.append(uses.list_uses)
 
 

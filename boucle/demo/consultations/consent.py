@@ -13,7 +13,7 @@ from boucle.together.consultations.consent import actions as consent_actions
 from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.enums import Access, Method, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Participant, Remark
-from boucle.together.consultations.rounds.actions import rounds
+from boucle.together.consultations.rounds import actions as rounds_actions
 
 TITLE = "Prêter les clés des halls frais aux voisins pendant la canicule"
 CODE = "DEM0-C0DE-0002"
@@ -81,7 +81,7 @@ def _seed_closed(context: SeedContext, content: dict[str, Any]) -> None:
         for (participant, code), value in zip(participants, content["answers"], strict=True):
             consent_actions.cast_final_vote(participant=participant, code=code, value=value)
     with clock.freeze(days_ago(CLOSED_DAYS_AGO)):
-        rounds.close_consultation(consultation=consultation, by=context.by)
+        rounds_actions.close_consultation(consultation=consultation, by=context.by)
     with clock.freeze(days_ago(DECIDED_DAYS_AGO)):
         _seed_decision(context, consultation, content)
 

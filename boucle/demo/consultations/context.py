@@ -13,7 +13,7 @@ from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access, Method
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.setup import actions as setup_actions
 
 DATA_DIR = Path(__file__).parents[1] / "data" / "consultations"
 MIN_SCORE, MAX_SCORE = 1, 9
@@ -32,7 +32,7 @@ class SeedContext:
     def create_consultation(
         self, content: dict[str, Any], method: Method, access: Access, **settings: Any
     ) -> Consultation:
-        return consultation.create_consultation(
+        return setup_actions.create_consultation(
             territory=self.territory,
             user=self.coordinator,
             title=content["title"],

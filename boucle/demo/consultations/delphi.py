@@ -27,8 +27,8 @@ from boucle.together.consultations.delphi import feedback as delphi_feedback
 from boucle.together.consultations.enums import Access, ItemType, Method, Side
 from boucle.together.consultations.models import Answer, Code, Consultation, Item, Panellist, Participant, Round
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.rounds.actions import rounds
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.rounds import actions as rounds_actions
+from boucle.together.consultations.setup import actions as setup_actions
 
 TITLE = "Délestage : que faire avant une coupure ?"
 SEED = 37
@@ -64,12 +64,12 @@ def seed(context: SeedContext) -> None:
         state = DelphiState(context, content, consultation, _seed_panel(context, content, consultation), Random(SEED))
         first = _seed_first_round(state)
     with clock.freeze(days_ago(SECOND_ROUND_DAYS_AGO)):
-        rounds.close_round(round=first, by=context.by)
+        rounds_actions.close_round(round=first, by=context.by)
         _seed_coding(state)
         _seed_dropouts(state)
         second = _seed_second_round(state)
     with clock.freeze(days_ago(CLOSED_DAYS_AGO)):
-        rounds.close_consultation(consultation=second.consultation, by=context.by)
+        rounds_actions.close_consultation(consultation=second.consultation, by=context.by)
     with clock.freeze(days_ago(DECIDED_DAYS_AGO)):
         _seed_decision(state)
 
@@ -77,7 +77,7 @@ def seed(context: SeedContext) -> None:
 def _seed_panel(context: SeedContext, content: dict[str, Any], consultation: Consultation) -> list[Person]:
     people: list[Person] = []
     for family_index, family in enumerate(content["families"]):
-        group = setup_consultation.add_group(consultation=consultation, user=context.coordinator, name=family["name"])
+        group = setup_actions.add_group(consultation=consultation, user=context.coordinator, name=family["name"])
         for _ in range(family["count"]):
             number = len(people) + 1
             email = "" if number % 4 == 0 else f"delphi-{number}@boucle.example"
@@ -100,21 +100,21 @@ def _seed_first_round(state: DelphiState) -> Round:
     user = state.context.coordinator
     consultation = state.consultation
     items = [
-        setup_consultation.add_item(consultation=consultation, user=user, type=ItemType.OPEN, text=q)
+        setup_actions.add_item(consultation=consultation, user=user, type=ItemType.OPEN, text=q)
         for q in state.data["questions"]
     ]
     state.scale_items = [
-        setup_consultation.add_item(consultation=consultation, user=user, type=ItemType.SCALE, text=each["text"])
+        setup_actions.add_item(consultation=consultation, user=user, type=ItemType.SCALE, text=each["text"])
         for each in state.data["scale"]
     ]
-    round_ = rounds.plan_round(
+    round_ = rounds_actions.plan_round(
         consultation=consultation,
         user=user,
         items=[*items, *state.scale_items],
         introduction="Avec vos mots d’abord : c’est de là que viendra le second tour.",
         closes_at=clock.now() + timedelta(days=14),
     )
-    rounds.open_round(round=round_, by=state.context.by)
+    rounds_actions.open_round(round=round_, by=state.context.by)
     _seed_open_answers(state, round_, items)
     for item, each in zip(state.scale_items, state.data["scale"], strict=True):
         _seed_scores(state, round_, item, each)
@@ -219,14 +219,14 @@ def _seed_second_round(state: DelphiState) -> Round:
     for item in state.scale_items:
         item.refresh_from_db()
     unsettled = [item for item in state.scale_items if not item.verdict]
-    round_ = rounds.plan_round(
+    round_ = rounds_actions.plan_round(
         consultation=state.consultation,
         user=state.context.coordinator,
         items=[*unsettled, *state.derived_items],
         introduction="Rien n’oblige à rejoindre le groupe : un écart expliqué vaut mieux qu’un accord poli.",
         closes_at=clock.now() + timedelta(days=14),
     )
-    rounds.open_round(round=round_, by=state.context.by)
+    rounds_actions.open_round(round=round_, by=state.context.by)
     content = {item.pk: each for item, each in zip(state.scale_items, state.data["scale"], strict=True)}
     for item in unsettled:
         _seed_second_scores(state, round_, item, content[item.pk]["pull"])

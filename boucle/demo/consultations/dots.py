@@ -16,8 +16,8 @@ from boucle.together.consultations.ballots.actions import answers, paper
 from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Consultation, Item, Round
-from boucle.together.consultations.rounds.actions import rounds
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.rounds import actions as rounds_actions
+from boucle.together.consultations.setup import actions as setup_actions
 
 TITLE = "Trois jours à quarante degrés : par quoi commencer ?"
 SEED = 33
@@ -47,9 +47,9 @@ def _seed_closed(context: SeedContext, content: dict[str, Any]) -> None:
         for _ in range(content["paper"]):
             paper.record_paper_ballot(round=round_, user=context.facilitator, answers=_sample_dots(rng, items, weights))
     with clock.freeze(days_ago(CLOSED_DAYS_AGO)):
-        rounds.close_round(round=round_, by=context.by)
+        rounds_actions.close_round(round=round_, by=context.by)
         _seed_derived_questions(context, consultation, items, content["lineages"])
-        rounds.close_consultation(consultation=consultation, by=context.by)
+        rounds_actions.close_consultation(consultation=consultation, by=context.by)
     with clock.freeze(days_ago(DECIDED_DAYS_AGO)):
         _seed_decision(context, consultation, items, content["lineages"])
 
@@ -59,7 +59,7 @@ def _create_options(
 ) -> list[Item]:
     details = [f"Thème : {each['group']}" for each in content] or [""] * len(texts)
     return [
-        setup_consultation.add_item(
+        setup_actions.add_item(
             consultation=consultation, user=context.coordinator, type=ItemType.OPTION, text=text, detail=detail
         )
         for text, detail in zip(texts, details, strict=True)
@@ -67,8 +67,10 @@ def _create_options(
 
 
 def _open_round(context: SeedContext, consultation: Consultation, items: list[Item], closes_at: Any) -> Round:
-    planned = rounds.plan_round(consultation=consultation, user=context.coordinator, items=items, closes_at=closes_at)
-    return rounds.open_round(round=planned, by=context.by)
+    planned = rounds_actions.plan_round(
+        consultation=consultation, user=context.coordinator, items=items, closes_at=closes_at
+    )
+    return rounds_actions.open_round(round=planned, by=context.by)
 
 
 def _sample_dots(rng: Random, items: list[Item], weights: Sequence[float]) -> dict[Item, int]:
@@ -93,7 +95,7 @@ def _seed_derived_questions(
     by_text = {item.text: item for item in items}
     for lineage in lineages:
         parents = [by_text[text] for text in lineage["from"]]
-        burning = setup_consultation.add_item(
+        burning = setup_actions.add_item(
             consultation=consultation,
             user=context.coordinator,
             type=ItemType.OPTION,
@@ -101,7 +103,7 @@ def _seed_derived_questions(
             settings={"kind": "burning"},
             parents=parents,
         )
-        setup_consultation.add_item(
+        setup_actions.add_item(
             consultation=consultation,
             user=context.coordinator,
             type=ItemType.OPTION,
@@ -141,7 +143,7 @@ def _get_outcome_reason(text: str, winners: dict[str, dict[str, Any]], merged: d
 def _seed_open(context: SeedContext, content: dict[str, Any]) -> None:
     with clock.freeze(days_ago(OPEN_STARTED_DAYS_AGO)):
         consultation = context.create_consultation(content, Method.BUDGET, Access.PUBLIC)
-        setup_consultation.update_rule(consultation=consultation, user=context.coordinator, rule=OPEN_RULE)
+        setup_actions.update_rule(consultation=consultation, user=context.coordinator, rule=OPEN_RULE)
         items = _create_options(context, consultation, [text for text, _weight in content["options"]])
         _open_round(context, consultation, items, get_deadline_in_days(18))
         rng = Random(SEED)

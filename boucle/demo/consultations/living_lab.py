@@ -13,7 +13,7 @@ from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.enums import Access
 from boucle.together.consultations.ideas import actions as ideas_actions
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.rounds.actions import rounds
+from boucle.together.consultations.rounds import actions as rounds_actions
 from boucle.together.consultations.surveys import actions as surveys_actions
 from boucle.together.consultations.surveys import queries as surveys_queries
 from boucle.together.workshops.enums import LabGroup
@@ -89,13 +89,15 @@ def _seed_vote_and_works(context: SeedContext, budget: Consultation, content: di
     user = context.coordinator
     projects = list(budget.items.all())
     with clock.freeze(days_ago(240)):
-        vote = rounds.open_round(round=rounds.plan_round(consultation=budget, user=user, items=projects), by=context.by)
+        vote = rounds_actions.open_round(
+            round=rounds_actions.plan_round(consultation=budget, user=user, items=projects), by=context.by
+        )
         for basket in BASKETS:
             paper.record_paper_ballot(round=vote, user=user, answers={projects[index]: 1 for index in basket})
     won = decisions_actions.ItemOutcome(True, "En tête du vote.")
     lost = decisions_actions.ItemOutcome(False, "Dépasse l’enveloppe restante.")
     with clock.freeze(days_ago(220)):
-        rounds.close_consultation(consultation=budget, by=context.by)
+        rounds_actions.close_consultation(consultation=budget, by=context.by)
         decisions_actions.publish_decision(
             consultation=budget,
             user=user,

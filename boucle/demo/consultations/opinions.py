@@ -17,8 +17,8 @@ from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import AGREE, DISAGREE, PASS, Access, ItemType, Method
 from boucle.together.consultations.models import Consultation, Item, Participant, Vote
 from boucle.together.consultations.opinions import actions as opinions_actions
-from boucle.together.consultations.rounds.actions import rounds
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.rounds import actions as rounds_actions
+from boucle.together.consultations.setup import actions as setup_actions
 
 TITLE = "Couper qui, protéger qui ?"
 SEED = 2027
@@ -39,15 +39,15 @@ def seed(context: SeedContext) -> None:
             is_open_to_statements=True,
         )
         items = [
-            setup_consultation.add_item(
+            setup_actions.add_item(
                 consultation=consultation, user=context.coordinator, type=ItemType.STATEMENT, text=statement["text"]
             )
             for statement in content["statements"]
         ]
-        planned = rounds.plan_round(
+        planned = rounds_actions.plan_round(
             consultation=consultation, user=context.coordinator, items=items, closes_at=get_deadline_in_days(24)
         )
-        rounds.open_round(round=planned, by=context.by)
+        rounds_actions.open_round(round=planned, by=context.by)
         consultation.refresh_from_db()
         _seed_votes(consultation, items, content)
     _seed_statements(context, consultation, content)

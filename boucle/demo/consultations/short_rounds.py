@@ -9,8 +9,8 @@ from boucle.foundation.core import clock
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Item, Participant
-from boucle.together.consultations.rounds.actions import rounds
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.rounds import actions as rounds_actions
+from boucle.together.consultations.setup import actions as setup_actions
 
 TITLE = "Crue rapide : les douze premières heures"
 CODE = "DEM0-C0DE-0001"
@@ -25,17 +25,17 @@ def seed(context: SeedContext) -> None:
     with clock.freeze(days_ago(STARTED_DAYS_AGO)):
         consultation = context.create_consultation(content, Method.DELPHI, Access.PUBLIC, is_fast=True)
         groups = [
-            setup_consultation.add_group(consultation=consultation, user=context.coordinator, name=name)
+            setup_actions.add_group(consultation=consultation, user=context.coordinator, name=name)
             for name in content["families"]
         ]
         items = [
-            setup_consultation.add_item(
+            setup_actions.add_item(
                 consultation=consultation, user=context.coordinator, type=ItemType.SCALE, text=item["text"]
             )
             for item in content["items"]
         ]
-        planned = rounds.plan_round(consultation=consultation, user=context.coordinator, items=items)
-        rounds.open_round(round=planned, by=context.by)
+        planned = rounds_actions.plan_round(consultation=consultation, user=context.coordinator, items=items)
+        rounds_actions.open_round(round=planned, by=context.by)
         for family, group in enumerate(groups):
             for _ in range(GROUP_SIZES[family]):
                 _seed_ballot(
@@ -50,12 +50,12 @@ def seed(context: SeedContext) -> None:
             answers.save_answer(participant=visitor, item=item, value=VISITOR_SCORE)
         answers.submit_ballot(participant=visitor, code=code)
     with clock.freeze(days_ago(SECOND_ROUND_DAYS_AGO)):
-        rounds.close_round(round=planned, by=context.by)
+        rounds_actions.close_round(round=planned, by=context.by)
         unsettled = [item for item in consultation.items.all() if not item.verdict]
-        second_round = rounds.plan_round(
+        second_round = rounds_actions.plan_round(
             consultation=consultation, user=context.coordinator, items=unsettled, closes_at=get_deadline_in_days(12)
         )
-        rounds.open_round(round=second_round, by=context.by)
+        rounds_actions.open_round(round=second_round, by=context.by)
 
 
 def _seed_ballot(

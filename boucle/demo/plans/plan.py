@@ -3,7 +3,7 @@
 from datetime import date
 
 from boucle.before.plans import actions
-from boucle.before.plans.law.actions import adoption
+from boucle.before.plans.law import actions as law_actions
 from boucle.demo.plans.context import SeedContext, days_ago, load_data
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -24,7 +24,7 @@ def seed_plan(territory: Territory, basin: Territory, coordinator: User, section
             introduction=content["introduction"],
             shared_with=[basin],
         )
-        adoption.adopt_checklist(plan=plan, user=coordinator, code=CHECKLIST_CODE, version=CHECKLIST_VERSION)
+        law_actions.adopt_checklist(plan=plan, user=coordinator, code=CHECKLIST_CODE, version=CHECKLIST_VERSION)
     with clock.freeze(days_ago(OPENED_DAYS_AGO)):
         plan = actions.open_to_public(plan=plan, user=coordinator)
     return SeedContext(plan, coordinator, section_owner)

@@ -7,7 +7,7 @@ from typing import Any
 from boucle.before.plans import actions
 from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.enums import MilestoneType
-from boucle.before.plans.law.actions import adoption
+from boucle.before.plans.law import actions as law_actions
 from boucle.before.plans.models import Section
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections.actions import SECTION_FIELDS, reload_section
@@ -64,7 +64,7 @@ def _create_section(context: SeedContext, number: str, content: dict[str, Any]) 
         **{name: content[name] for name in SECTION_FIELDS if name in content},
     )
     points = {**dict.fromkeys(content.get("points", ()), False), **dict.fromkeys(content.get("part", ()), True)}
-    adoption.set_section_points(section=section, user=user, code=CHECKLIST_CODE, points=points)
+    law_actions.set_section_points(section=section, user=user, code=CHECKLIST_CODE, points=points)
     for measure in content.get("measures", ()):
         sections_actions.add_measure(section=section, user=user, **measure)
     if "staff" in content:

@@ -14,9 +14,9 @@ from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.enums import EntryKind
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
+from boucle.during.crisis.workspace import queries as workspace_queries
 from boucle.during.crisis.workspace.actions import closure
 from boucle.during.crisis.workspace.actions import start as start_actions
-from boucle.during.crisis.workspace.queries import start as start_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.enums import Nature
@@ -63,7 +63,7 @@ def seed_crisis() -> None:
 def _start_crisis(name: str, mayor: User) -> Room:
     town = context.get_town()
     template = Template.objects.get(slug="coupures-electricite")
-    other = start_queries.find_same_crisis(town, Nature.REAL, None)  # today's flood is seeded first
+    other = workspace_queries.find_same_crisis(town, Nature.REAL, None)  # today's flood is seeded first
     draft = start_actions.CrisisDraft(
         name, Nature.REAL, ids.uuid7(), template=template, distinct_from=other.pk if other else None
     )

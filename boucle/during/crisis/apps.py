@@ -267,11 +267,11 @@ def _register_escalation_tasks() -> None:
     from boucle.during.crisis.open_items.actions import escalation, screening
     from boucle.during.crisis.workspace import item_kinds
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+    from boucle.foundation.open_items import actions as open_items_actions
     from boucle.foundation.open_items import registry
-    from boucle.foundation.open_items.actions import store
 
     registry.PROVIDERS.append(item_kinds.list_kinds)
-    register_periodic(PeriodicTask("open items", 15 * MINUTE_SECONDS, store.reconcile, threads=1))
+    register_periodic(PeriodicTask("open items", 15 * MINUTE_SECONDS, open_items_actions.reconcile, threads=1))
     register_periodic(PeriodicTask("new emergencies", 5, escalation.escalate_emergencies, is_urgent=True))
     register_periodic(PeriodicTask("unattended items", MINUTE_SECONDS, escalation.escalate_items))
     register_periodic(PeriodicTask("old escalations", DAY_SECONDS, escalation.purge_escalations, is_irreversible=True))

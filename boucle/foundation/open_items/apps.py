@@ -8,10 +8,9 @@ class OpenItemsConfig(AppConfig):
     label = "open_items"
 
     def ready(self) -> None:
-        from boucle.foundation.open_items import events
-        from boucle.foundation.open_items.actions import commits, store, triggers
+        from boucle.foundation.open_items import actions, events
 
-        connection_created.connect(commits.watch_connection)
-        events.reading.connect(store.settle_leftovers)
-        pre_migrate.connect(triggers.drop_before_migrations, sender=self)
-        post_migrate.connect(store.finish_upgrade, sender=self)
+        connection_created.connect(actions.watch_connection)
+        events.reading.connect(actions.settle_leftovers)
+        pre_migrate.connect(actions.drop_before_migrations, sender=self)
+        post_migrate.connect(actions.finish_upgrade, sender=self)

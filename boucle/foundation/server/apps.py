@@ -15,7 +15,7 @@ class ServerConfig(AppConfig):
         from boucle.foundation.core import counters
         from boucle.foundation.documents.registry import logo_getters
         from boucle.foundation.lifecycle import registry
-        from boucle.foundation.open_items.actions import triggers
+        from boucle.foundation.open_items import actions as open_items_actions
         from boucle.foundation.server import events
         from boucle.foundation.server.actions import failures, servers, settings, statistics
         from boucle.foundation.server.backups import monitor, retention
@@ -33,7 +33,7 @@ class ServerConfig(AppConfig):
         registry.register_periodic(
             registry.PeriodicTask("servers", servers.POLL_SECONDS, servers.sync_with_other_servers)
         )
-        events.replacing.connect(triggers.drop)  # the restore ends by rebuilding the open items
+        events.replacing.connect(open_items_actions.drop)  # the restore ends by rebuilding the open items
         logo_getters[:] = [stored_settings.load_logo]
         territory_opened.connect(settings.save_time_zone, dispatch_uid="time_zone")
         counters.register(failures.FAILURES_COUNTER, failures.save_failure_counts)

@@ -12,9 +12,9 @@ from boucle.before.plans import queries as plans_queries
 from boucle.before.plans import rules as plans_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.territories.models import Territory
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.surveys.queries import list_surveys
 from boucle.together.consultations.views.facilitate.layout import get_coordinated_territory
 from boucle.together.workshops.enums import Stage as WorkshopStage
@@ -64,8 +64,8 @@ def _iter_rows(place: Territory) -> Iterator[Row]:
         status = workshop.get_stage_display()
         is_over = workshop.stage == WorkshopStage.ENDED
         yield Row(workshop.contribution.title, url, _("Workshop"), "presentation", status, is_over, workshop)
-    yield from map(_describe_consultation, lookups.list_public(place)[:MAX_LISTED])
-    yield from map(_describe_consultation, lookups.list_drafts(place)[:MAX_LISTED])
+    yield from map(_describe_consultation, consultations_queries.list_public(place)[:MAX_LISTED])
+    yield from map(_describe_consultation, consultations_queries.list_drafts(place)[:MAX_LISTED])
     for survey in list_surveys(place)[:MAX_LISTED]:
         url = reverse("consultations:interviews", args=[survey.pk])
         status = _("Synthesis published") if survey.published_at else ""

@@ -10,7 +10,7 @@ from django.utils import formats
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.after.lessons.queries import lookups
+from boucle.after.lessons import queries as lessons_queries
 from boucle.before.plans import queries as plans_queries
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import coverage, deadlines
@@ -56,7 +56,7 @@ def readiness(user: User) -> dict[str, Any]:
 
 
 def _list_figures(place: Territory) -> list[Figure]:
-    lessons = lookups.list_open_lessons(place).count()
+    lessons = lessons_queries.list_open_lessons(place).count()
     return [
         _describe_plan(place),
         _describe_last_exercise(place),

@@ -17,7 +17,7 @@ class ConsultationsConfig(AppConfig):
         from boucle.together.consultations.draw import actions as draw_actions
         from boucle.together.consultations.opinions import actions as opinions_actions
         from boucle.together.consultations.opinions import maps
-        from boucle.together.consultations.rounds.actions import rounds
+        from boucle.together.consultations.rounds import actions as rounds_actions
 
         _register_consultations()
         _register_statements()
@@ -26,7 +26,9 @@ class ConsultationsConfig(AppConfig):
             registry.Job("statements", opinions_actions.sync_statement_item, kinds=frozenset({"statement"}))
         )
         registry.register_periodic(
-            registry.PeriodicTask("rounds", ROUNDS_INTERVAL_SECONDS, rounds.process_due_rounds, is_irreversible=True)
+            registry.PeriodicTask(
+                "rounds", ROUNDS_INTERVAL_SECONDS, rounds_actions.process_due_rounds, is_irreversible=True
+            )
         )
         registry.register_periodic(registry.PeriodicTask("opinion maps", MAPS_INTERVAL_SECONDS, maps.start_map_refresh))
         registry.register_periodic(
@@ -40,10 +42,10 @@ def _register_consultations() -> None:
     from django.utils.translation import gettext_lazy as _
 
     from boucle.foundation.lifecycle import registry
+    from boucle.together.consultations import actions as consultations_actions
     from boucle.together.consultations import exports
-    from boucle.together.consultations.actions import content as consultations_content
+    from boucle.together.consultations import queries as consultations_queries
     from boucle.together.consultations.models import Consultation
-    from boucle.together.consultations.queries import content
 
     registry.register_kind(
         registry.Kind(
@@ -52,8 +54,8 @@ def _register_consultations() -> None:
             label=_("consultation"),
             plural=_("consultations"),
             model=Consultation,
-            content=content.get_consultation_content,
-            apply=consultations_content.save_consultation_content,
+            content=consultations_queries.get_consultation_content,
+            apply=consultations_actions.save_consultation_content,
             labels=exports.LABELS,
             columns=exports.COLUMNS,
             url_name="consultations:consultation",
@@ -67,10 +69,10 @@ def _register_statements() -> None:
     from django.utils.translation import gettext_lazy as _
 
     from boucle.foundation.lifecycle import registry
+    from boucle.together.consultations import actions as consultations_actions
     from boucle.together.consultations import exports
-    from boucle.together.consultations.actions import content as consultations_content
+    from boucle.together.consultations import queries as consultations_queries
     from boucle.together.consultations.models import Statement
-    from boucle.together.consultations.queries import content
 
     registry.register_kind(
         registry.Kind(
@@ -79,8 +81,8 @@ def _register_statements() -> None:
             label=_("statement"),
             plural=_("statements"),
             model=Statement,
-            content=content.get_statement_content,
-            apply=consultations_content.create_statement_if_missing,
+            content=consultations_queries.get_statement_content,
+            apply=consultations_actions.create_statement_if_missing,
             labels=exports.LABELS,
             url_name="consultations:statement",
             follow_name="consultations:follow_statement",

@@ -6,13 +6,12 @@ from boucle.together.consultations.ballots.views import answers, entry, paper, r
 from boucle.together.consultations.budget.views import imports, projects, results, voting
 from boucle.together.consultations.budget.views import paper as budget_paper
 from boucle.together.consultations.coding.views import codebook, reading, synthesis
-from boucle.together.consultations.consent.views import facilitator, participant
+from boucle.together.consultations.consent import views as consent_views
 from boucle.together.consultations.decisions import views as decisions_views
 from boucle.together.consultations.delphi import downloads
 from boucle.together.consultations.delphi import views as delphi_views
 from boucle.together.consultations.draw import views as draw_views
-from boucle.together.consultations.ideas.views import public as ideas_public
-from boucle.together.consultations.ideas.views import staff as ideas_staff
+from boucle.together.consultations.ideas import views as ideas_views
 from boucle.together.consultations.opinions.views import groups, statements
 from boucle.together.consultations.opinions.views import results as opinions_results
 from boucle.together.consultations.opinions.views import voting as opinions_voting
@@ -67,13 +66,13 @@ facilitator_patterns = [
 ]
 
 budget_patterns = [
-    path("t/<slug:slug>/budgets/new/", ideas_staff.open_call, name="budget_new"),
-    path(f"{FACILITATE}ideas/", ideas_staff.assessment_list, name="assessments"),
-    path(f"{FACILITATE}ideas/deadline/", ideas_staff.edit_deadline, name="ideas_deadline"),
-    path(f"{FACILITATE}ideas/<int:number>/", ideas_staff.assess_idea, name="assess"),
-    path(f"{FACILITATE}ideas/<int:number>/merge/", ideas_staff.merge_idea, name="idea_merge"),
-    path(f"{FACILITATE}works/", ideas_staff.winner_list, name="works"),
-    path(f"{FACILITATE}works/<int:number>/", ideas_staff.report_progress, name="progress"),
+    path("t/<slug:slug>/budgets/new/", ideas_views.open_call, name="budget_new"),
+    path(f"{FACILITATE}ideas/", ideas_views.assessment_list, name="assessments"),
+    path(f"{FACILITATE}ideas/deadline/", ideas_views.edit_deadline, name="ideas_deadline"),
+    path(f"{FACILITATE}ideas/<int:number>/", ideas_views.assess_idea, name="assess"),
+    path(f"{FACILITATE}ideas/<int:number>/merge/", ideas_views.merge_idea, name="idea_merge"),
+    path(f"{FACILITATE}works/", ideas_views.winner_list, name="works"),
+    path(f"{FACILITATE}works/<int:number>/", ideas_views.report_progress, name="progress"),
 ]
 survey_patterns = [
     path("t/<slug:slug>/surveys/new/", surveys_views.create_survey, name="survey_new"),
@@ -99,15 +98,15 @@ urlpatterns = [
     path("statement/<str:reference>/", statements.redirect_to_consultation, name="statement"),
     path("surveys/<int:number>/", surveys_views.survey_detail, name="survey_public"),
     # A participatory budget's ideas and winners
-    path("c/<str:reference>/ideas/", ideas_public.idea_list, name="ideas"),
-    path("c/<str:reference>/ideas/new/", ideas_public.submit_idea, name="idea_new"),
-    path("c/<str:reference>/projects/<int:number>/", ideas_public.winner_detail, name="winner"),
-    path("idea/<str:reference>/", ideas_public.idea_detail, name="idea"),
-    path("idea/follow/<str:secret>/", ideas_public.PAGES.follow, name="follow"),
-    path("idea/follow/<str:secret>/revise/", ideas_public.PAGES.revise, name="revise"),
-    path("idea/follow/<str:secret>/withdraw/", ideas_public.PAGES.withdraw, name="withdraw"),
-    path("idea/follow/<str:secret>/restore/", ideas_public.PAGES.restore, name="restore"),
-    path("idea/follow/<str:secret>/erase/", ideas_public.PAGES.erase, name="erase"),
+    path("c/<str:reference>/ideas/", ideas_views.idea_list, name="ideas"),
+    path("c/<str:reference>/ideas/new/", ideas_views.submit_idea, name="idea_new"),
+    path("c/<str:reference>/projects/<int:number>/", ideas_views.winner_detail, name="winner"),
+    path("idea/<str:reference>/", ideas_views.idea_detail, name="idea"),
+    path("idea/follow/<str:secret>/", ideas_views.PAGES.follow, name="follow"),
+    path("idea/follow/<str:secret>/revise/", ideas_views.PAGES.revise, name="revise"),
+    path("idea/follow/<str:secret>/withdraw/", ideas_views.PAGES.withdraw, name="withdraw"),
+    path("idea/follow/<str:secret>/restore/", ideas_views.PAGES.restore, name="restore"),
+    path("idea/follow/<str:secret>/erase/", ideas_views.PAGES.erase, name="erase"),
     # Participants: access codes, ballots and votes
     path("c/<str:reference>/join/", entry.join_consultation, name="join"),
     path("statement/follow/<str:secret>/", statements.follow_statement, name="follow_statement"),
@@ -144,9 +143,9 @@ urlpatterns = [
     path("c/<str:reference>/receipts.json", receipts.download_receipts, name="receipts_json"),
     path("take-part/<str:code>/map/", opinions_results.own_map, name="own_map"),
     # Consent process, for participants, the public and the facilitator
-    path("take-part/<str:code>/consent/", participant.participant_step, name="consent_part"),
-    path("c/<str:reference>/consent/", participant.consent_detail, name="consent"),
-    path("c/<str:reference>/facilitate/consent/", facilitator.consent_dashboard, name="consent_desk"),
+    path("take-part/<str:code>/consent/", consent_views.participant_step, name="consent_part"),
+    path("c/<str:reference>/consent/", consent_views.consent_detail, name="consent"),
+    path("c/<str:reference>/facilitate/consent/", consent_views.consent_dashboard, name="consent_desk"),
     # Coders: codebook, answers and quotes
     path(CODING, codebook.codebook, name="coding"),
     path(f"{CODING}answers.csv", synthesis.download_open_answers, {"extension": "csv"}, name="open_answers_csv"),

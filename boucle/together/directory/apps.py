@@ -15,9 +15,7 @@ class DirectoryConfig(AppConfig):
         from boucle.foundation.actors.models import Actor
         from boucle.foundation.actors.queries import fields
         from boucle.foundation.lifecycle import registry
-        from boucle.together.directory import exports
-        from boucle.together.directory.forms import actor
-        from boucle.together.directory.queries import filters, moderation
+        from boucle.together.directory import exports, forms, queries
 
         registry.register_kind(
             registry.Kind(
@@ -30,17 +28,17 @@ class DirectoryConfig(AppConfig):
                 apply=content.save_actor_content,
                 labels=exports.LABELS,
                 search_text=fields.build_search_text,
-                filters=filters.FILTERS,
-                open_data_filter=filters.OPEN_DATA_PARAM,
+                filters=queries.FILTERS,
+                open_data_filter=queries.OPEN_DATA_PARAM,
                 columns=exports.COLUMNS,
                 lookups=exports.LOOKUPS,
                 review_months=lambda contribution: 12,
                 url_name="directory:actor",
                 follow_name="directory:follow",
-                form_class="boucle.together.directory.forms.actor.ActorForm",
-                initial=actor.build_initial,
+                form_class="boucle.together.directory.forms.ActorForm",
+                initial=forms.build_initial,
                 format_value=fields.format_actor_field,
-                panels=(moderation.build_consent_panel,),
+                panels=(queries.build_consent_panel,),
                 check=rules.check_consent,
             )
         )

@@ -7,7 +7,7 @@ from django.test import Client
 from django.utils import translation
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.after.lessons.queries import facts
+from boucle.after.lessons import queries as lessons_queries
 from boucle.commons.search.counts import actions as counts_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -159,14 +159,14 @@ def test_statistics_are_cached_per_language() -> None:
     found, _other = event(contributions.metropole()), contributions.commune("Oullins")
     submit_fiche(found)
     with clock.freeze(START + timedelta(hours=24)):
-        assert str(facts.get_event_facts(found)[-1].unit) == "sur 2"
+        assert str(lessons_queries.get_event_facts(found)[-1].unit) == "sur 2"
         with translation.override("en"):
-            assert str(facts.get_event_facts(found)[-1].unit) == "out of 2"
-    assert facts.get_event_facts(None) == ()
+            assert str(lessons_queries.get_event_facts(found)[-1].unit) == "out of 2"
+    assert lessons_queries.get_event_facts(None) == ()
 
 
 def count_submitted(situation: Situation) -> float | None:
-    return next(fact.figure for fact in facts.get_event_facts(situation) if fact.what == "Fiches déposées")
+    return next(fact.figure for fact in lessons_queries.get_event_facts(situation) if fact.what == "Fiches déposées")
 
 
 def test_a_lesson_shows_event_statistics_and_their_links_to_local_coordinators() -> None:

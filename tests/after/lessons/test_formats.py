@@ -7,7 +7,7 @@ from django.test.utils import CaptureQueriesContext
 
 from boucle.after.lessons import catalogue
 from boucle.after.lessons.enums import ReviewFormat
-from boucle.after.lessons.reviews.views import formats
+from boucle.after.lessons.reviews import views as reviews_views
 from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
@@ -89,7 +89,7 @@ def test_printing_an_unknown_format_or_territory_returns_404(place: Territory) -
 def test_the_printout_contains_the_event_its_statistics_and_the_schedule(place: Territory) -> None:
     event = contributions.situation(place, nature=Nature.EXERCISE)
     facts = [Fact("Fiches", 12.0, "fiches", "/"), Fact("Délai", 1.5, "h", "/"), Fact("Neuf", None, "h", "/")]
-    sheet = formats.build_worksheet(catalogue.FORMATS[0], place, event, facts, "https://bron.example/t/bron/")
+    sheet = reviews_views.build_worksheet(catalogue.FORMATS[0], place, event, facts, "https://bron.example/t/bron/")
     agenda, figures = (part.blocks[0].rows for part in sheet.parts[2:4])
     assert figures == [("Fiches", "12 fiches"), ("Délai", "1,5 h"), ("Neuf", "–")]
     assert (sheet.state, sheet.audience, sheet.address) == (event.name, "Exercice", "https://bron.example/t/bron/")
@@ -97,4 +97,4 @@ def test_the_printout_contains_the_event_its_statistics_and_the_schedule(place: 
 
 
 def test_a_long_duration_is_displayed_in_hours() -> None:
-    assert [formats.format_duration(minutes) for minutes in (45, 90, 210)] == ["45 min", "90 min", "3 h 30"]
+    assert [reviews_views.format_duration(minutes) for minutes in (45, 90, 210)] == ["45 min", "90 min", "3 h 30"]

@@ -10,7 +10,7 @@ import pytest
 from django.db import IntegrityError, transaction
 from django.test import Client
 
-from boucle.after.library.actions import content
+from boucle.after.library import actions as library_actions
 from boucle.after.library.articles import queries as articles_queries
 from boucle.after.library.articles.forms import AuthorsField
 from boucle.after.library.models import Article, Subject
@@ -116,11 +116,11 @@ def list_theme_slugs(article: Article) -> list[str]:
 def test_article_themes_follow_edits_and_ignore_unknown_slugs(place: Territory, offered: None) -> None:
     article = library.article(territory=place, theme="chaleur", themes=["eau", "eau-potable"])
     assert list_theme_slugs(article) == ["eau", "eau-potable"]
-    content.save_article_content(article.contribution, {"themes": ["eau-potable", "ailleurs"]})
+    library_actions.save_article_content(article.contribution, {"themes": ["eau-potable", "ailleurs"]})
     assert list_theme_slugs(article) == ["eau-potable"]
-    content.save_article_content(article.contribution, {"title": "Autre"})
+    library_actions.save_article_content(article.contribution, {"title": "Autre"})
     assert list_theme_slugs(article) == ["eau-potable"]
-    content.save_article_content(article.contribution, {"themes": []})
+    library_actions.save_article_content(article.contribution, {"themes": []})
     assert list_theme_slugs(article) == []
 
 
@@ -188,7 +188,7 @@ def test_authors_and_themes_are_exported_as_columns(place: Territory, offered: N
 
 def test_a_pending_revision_with_authors_on_one_line_preserves_them(place: Territory) -> None:
     article = library.article(territory=place)
-    content.save_article_content(article.contribution, {"byline": "Léa Pré, Atelier du Pré"})
+    library_actions.save_article_content(article.contribution, {"byline": "Léa Pré, Atelier du Pré"})
     assert Article.objects.get().authors == [{"literal": "Léa Pré"}, {"literal": "Atelier du Pré"}]
 
 

@@ -13,7 +13,7 @@ from django.test.utils import CaptureQueriesContext
 from boucle.after.library import jobs
 from boucle.after.library.engine import report_articles
 from boucle.after.library.models import Draft
-from boucle.after.library.reports.actions import drafts, publish
+from boucle.after.library.reports import actions as reports_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -36,7 +36,7 @@ def coordinator(place: Territory) -> User:
 
 @scenes.scene
 def asked(place: Territory, coordinator: User) -> Draft:
-    return publish.queue_draft(draft=library.draft(territory=place, user=coordinator), user=coordinator)
+    return reports_actions.queue_draft(draft=library.draft(territory=place, user=coordinator), user=coordinator)
 
 
 def client_of(user: User) -> Client:
@@ -51,12 +51,12 @@ def exclude_first_piece(made: Draft, coordinator: User) -> Draft:
         {"title": each["title"], "date": each["date"], "agreed": set(), "aside": {0} if number == 0 else set()}
         for number, each in enumerate(made.found["sessions"])
     ]
-    return drafts.correct_draft(draft=made, user=coordinator, title=made.title, preface="", sessions=sessions)
+    return reports_actions.correct_draft(draft=made, user=coordinator, title=made.title, preface="", sessions=sessions)
 
 
 def test_report_progress_is_displayed_and_redirects_when_done(asked: Draft, coordinator: User) -> None:
     client = client_of(coordinator)
-    publish.publish_next_session(draft_id=asked.pk)
+    reports_actions.publish_next_session(draft_id=asked.pk)
     part = client.get(f"/library/drafts/{asked.key}/progress/")
     assert 'max="12" value="8"' in part.content.decode()
     assert "HX-Redirect" not in part
@@ -102,7 +102,7 @@ def test_the_progress_bar_and_draft_list_load_neither_text_nor_parsed_content(
 
 def test_publishing_a_session_does_not_rewrite_the_report(asked: Draft) -> None:
     with CaptureQueriesContext(connection) as noted:
-        publish.publish_next_session(draft_id=asked.pk)
+        reports_actions.publish_next_session(draft_id=asked.pk)
     written = [each["sql"] for each in noted if each["sql"].startswith('UPDATE "library_draft"')]
     columns = [re.findall(r'"(\w+)" = ', sql.partition(" WHERE ")[0]) for sql in written]
     assert columns == [["stage", "report_id", "sessions_done", "written", "known", "published_at"]]

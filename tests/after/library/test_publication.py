@@ -10,7 +10,7 @@ from django.test import Client
 
 from boucle.after.library import jobs
 from boucle.after.library.models import Article, Draft
-from boucle.after.library.reports.actions import drafts, publish
+from boucle.after.library.reports import actions as reports_actions
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -41,7 +41,7 @@ def coordinator(place: Territory) -> User:
 
 def request_publication(place: Territory, coordinator: User, words: str = library.REPORT) -> Draft:
     made = library.draft(words, territory=place, user=coordinator)
-    return publish.queue_draft(draft=made, user=coordinator)
+    return reports_actions.queue_draft(draft=made, user=coordinator)
 
 
 def run_worker() -> int:
@@ -60,7 +60,7 @@ def test_a_report_gets_no_licence_that_nobody_granted(place: Territory, coordina
     made = library.draft(territory=place, user=coordinator)
     made.found["licence"] = given
     made.save()
-    publish.publish_draft(draft=made, user=coordinator)
+    reports_actions.publish_draft(draft=made, user=coordinator)
     found = {
         (article.type == "reference", article.licence, article.contribution.licence)
         for article in Article.objects.all()
@@ -71,14 +71,14 @@ def test_a_report_gets_no_licence_that_nobody_granted(place: Territory, coordina
 
 def test_each_session_is_published_in_full_under_its_report(place: Territory, coordinator: User) -> None:
     made = request_publication(place, coordinator)
-    assert publish.publish_next_session(draft_id=made.pk) == 1 + 1 + 6
+    assert reports_actions.publish_next_session(draft_id=made.pk) == 1 + 1 + 6
     assert Article.objects.count() == 8
     made.refresh_from_db()
     assert (made.stage, made.sessions_done, made.written, made.published_at) == ("waiting", 1, 8, None)
-    assert publish.publish_next_session(draft_id=made.pk) == 4
+    assert reports_actions.publish_next_session(draft_id=made.pk) == 4
     made.refresh_from_db()
     assert (made.stage, made.sessions_done, made.written, made.known) == ("done", 2, ARTICLE_COUNT, 0)
-    assert publish.publish_next_session(draft_id=made.pk) == 0
+    assert reports_actions.publish_next_session(draft_id=made.pk) == 0
     assert Article.objects.count() == ARTICLE_COUNT
 
 
@@ -101,7 +101,7 @@ def test_an_interrupted_session_is_rolled_back_and_published_on_the_next_run(
     place: Territory, coordinator: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     made = request_publication(place, coordinator)
-    publish.publish_next_session(draft_id=made.pk)
+    reports_actions.publish_next_session(draft_id=made.pk)
 
     def broken(**_named: Any) -> None:
         raise RuntimeError("the power went")
@@ -109,7 +109,7 @@ def test_an_interrupted_session_is_rolled_back_and_published_on_the_next_run(
     with monkeypatch.context() as patched:
         patched.setattr("boucle.foundation.lifecycle.actions.create_link", broken)
         with pytest.raises(RuntimeError), transaction.atomic():
-            publish.publish_next_session(draft_id=made.pk)
+            reports_actions.publish_next_session(draft_id=made.pk)
     assert Article.objects.count() == 8
     assert run_worker() == 4
     assert Article.objects.count() == ARTICLE_COUNT
@@ -219,8 +219,8 @@ def test_a_piece_reincluded_in_a_published_session_is_published_too(place: Terri
     made = library.draft(territory=place, user=coordinator)
     made.found["sessions"][0]["pieces"][0]["kept"] = False
     made.save()
-    publish.queue_draft(draft=made, user=coordinator)
-    assert publish.publish_next_session(draft_id=made.pk) == 7
+    reports_actions.queue_draft(draft=made, user=coordinator)
+    assert reports_actions.publish_next_session(draft_id=made.pk) == 7
     scopes = list(coordinator.scopes.all())
     coordinator.scopes.all().delete()
     assert run_worker() == 0  # returned between two sessions
@@ -228,7 +228,7 @@ def test_a_piece_reincluded_in_a_published_session_is_published_too(place: Terri
     made.refresh_from_db()
     made.found["sessions"][0]["pieces"][0]["kept"] = True
     made.save()
-    publish.queue_draft(draft=made, user=coordinator)
+    reports_actions.queue_draft(draft=made, user=coordinator)
     assert run_worker() == ARTICLE_COUNT
     made.refresh_from_db()
     assert (made.stage, made.written, made.known, Article.objects.count()) == ("done", ARTICLE_COUNT, 7, ARTICLE_COUNT)
@@ -237,7 +237,7 @@ def test_a_piece_reincluded_in_a_published_session_is_published_too(place: Terri
 def test_a_report_whose_requester_has_left_is_returned_with_a_message(place: Territory, coordinator: User) -> None:
     made = library.draft(territory=place, user=coordinator)
     leaving = accounts.coordinator(place)
-    publish.queue_draft(draft=made, user=leaving)
+    reports_actions.queue_draft(draft=made, user=leaving)
     leaving.delete()
     assert run_worker() == 0
     made.refresh_from_db()
@@ -250,15 +250,15 @@ def test_a_report_whose_requester_has_left_is_returned_with_a_message(place: Ter
 def test_an_expired_pending_report_is_deleted_with_its_names(place: Territory, coordinator: User) -> None:
     late, other = request_publication(place, coordinator), library.draft(territory=place, user=coordinator)
     Draft.objects.filter(pk=late.pk).update(keep_until=clock.today() - timedelta(days=1))
-    assert drafts.purge_drafts() == 1
+    assert reports_actions.purge_drafts() == 1
     assert list(Draft.objects.all()) == [other]
 
 
 def list_locked_actions(place: Territory, coordinator: User) -> list[Callable[[Draft], object]]:
     return [
-        lambda made: publish.queue_draft(draft=made, user=coordinator),
-        lambda made: drafts.discard_draft(draft=made, user=coordinator),
-        lambda made: drafts.correct_draft(draft=made, user=coordinator, title="T", preface="", sessions=[]),
+        lambda made: reports_actions.queue_draft(draft=made, user=coordinator),
+        lambda made: reports_actions.discard_draft(draft=made, user=coordinator),
+        lambda made: reports_actions.correct_draft(draft=made, user=coordinator, title="T", preface="", sessions=[]),
     ]
 
 

@@ -12,7 +12,7 @@ from django.test import Client
 
 from boucle.after.library import jobs
 from boucle.after.library.models import Article, Draft
-from boucle.after.library.reports.actions import drafts, publish
+from boucle.after.library.reports import actions as reports_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.models import Contribution, Link
@@ -43,7 +43,7 @@ def test_parsing_a_report_publishes_nothing() -> None:
 def test_the_same_form_sent_twice_makes_one_draft(place: Territory) -> None:
     coordinator, key = accounts.coordinator(place), uuid.uuid4()
     common: dict[str, Any] = {"territory": place, "user": coordinator, "words": library.REPORT, "form_key": key}
-    assert drafts.create_draft(**common).pk == drafts.create_draft(**common).pk
+    assert reports_actions.create_draft(**common).pk == reports_actions.create_draft(**common).pk
     assert Draft.objects.count() == 1
 
 
@@ -78,9 +78,9 @@ def test_a_report_becomes_linked_articles(whole: Article) -> None:
 def test_a_report_is_published_once(place: Territory) -> None:
     coordinator = accounts.coordinator(place)
     made = library.draft(territory=place, user=coordinator)
-    publish.publish_draft(draft=made, user=coordinator)
+    reports_actions.publish_draft(draft=made, user=coordinator)
     with pytest.raises(NotAllowedError, match="déjà"):
-        publish.publish_draft(draft=made, user=coordinator)
+        reports_actions.publish_draft(draft=made, user=coordinator)
     assert Article.objects.filter(type="session", session=None).count() == 1
 
 
@@ -92,7 +92,7 @@ def test_a_report_with_an_undated_session_publishes_nothing(place: Territory) ->
     made.found["sessions"][1]["date"] = ""
     made.save()
     with pytest.raises(NotAllowedError, match="Qui prévient qui"):
-        publish.publish_draft(draft=made, user=coordinator)
+        reports_actions.publish_draft(draft=made, user=coordinator)
     assert Contribution.objects.count() == 0
 
 
@@ -102,7 +102,7 @@ def test_a_piece_too_long_for_an_article_is_reported_and_not_truncated(place: Te
     made.found["sessions"][0]["pieces"][0] |= {"title": "Une piste sans fin", "text": "eau " * 2001}
     made.save()
     with pytest.raises(NotAllowedError, match="Une piste sans fin"):
-        publish.publish_draft(draft=made, user=coordinator)
+        reports_actions.publish_draft(draft=made, user=coordinator)
     assert Contribution.objects.count() == 0
 
 
@@ -134,13 +134,13 @@ def test_excluded_pieces_are_not_published(place: Territory) -> None:
     made = library.draft(territory=place, user=coordinator)
     made.found["sessions"][0]["pieces"][0]["kept"] = False
     made.save()
-    publish.publish_draft(draft=made, user=coordinator)
+    reports_actions.publish_draft(draft=made, user=coordinator)
     assert Article.objects.count() == 1 + 2 + 5 + 3
 
 
 def test_a_draft_is_deleted_on_its_date_and_what_was_published_stays(whole: Article) -> None:
     Draft.objects.update(keep_until=clock.today() - timedelta(days=1))
-    assert drafts.purge_drafts() == 1
+    assert reports_actions.purge_drafts() == 1
     assert Draft.objects.count() == 0
     assert Contribution.objects.get(pk=whole.pk).state == State.PUBLISHED
 

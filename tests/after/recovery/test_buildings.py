@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from boucle.after.recovery import exports
 from boucle.after.recovery.actions import survey
-from boucle.after.recovery.forms.town import HoursField, MoneyField
+from boucle.after.recovery.forms import HoursField, MoneyField
 from boucle.after.recovery.models import VictimFile
 from boucle.after.recovery.queries.files import list_at
 from boucle.during.cases.models import Case

@@ -3,7 +3,7 @@ from datetime import date
 import pytest
 from dateutil.relativedelta import relativedelta
 
-from boucle.after.recovery.engine import regimes
+from boucle.after.recovery import engine as recovery_engine
 
 
 @pytest.mark.parametrize(
@@ -18,10 +18,10 @@ from boucle.after.recovery.engine import regimes
     ],
 )
 def test_a_deadline_falls_on_its_last_day(place, key, origin, last):
-    [rule] = [each for each in regimes.load_regimes()[place].rules if each.key == key]
+    [rule] = [each for each in recovery_engine.load_regimes()[place].rules if each.key == key]
     assert rule.compute_last_day(date.fromisoformat(origin)).isoformat() == last
 
 
 def test_a_plans_delay_is_read_only_if_it_names_a_duration():
-    delays = map(regimes.parse_delay, ["Sous 48h", "Sous trois mois", "Dès les dommages recensés"])
+    delays = map(recovery_engine.parse_delay, ["Sous 48h", "Sous trois mois", "Dès les dommages recensés"])
     assert list(delays) == [relativedelta(days=2), relativedelta(months=3), None]

@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 from django.db import DatabaseError, transaction
 
+from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries import types
-from boucle.before.plans.entries.actions import milestones
 from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import EntryChange, Section
@@ -276,10 +276,10 @@ def test_a_fully_checked_directory_can_be_recorded_as_verified(db: None) -> None
     entries_verification.verify_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=keeper)
     assert entries_queries.find_unrecorded_verification(plan) is None
     with pytest.raises(NotAllowedError, match="pas encore été vérifiées"):
-        milestones.add_contacts_verified_milestone(plan=plan, user=keeper)
+        entries_actions.add_contacts_verified_milestone(plan=plan, user=keeper)
     assert entries_verification.verify_entries(entry_set=SectionEntries(section), user=keeper) == 1
     assert entries_queries.find_unrecorded_verification(plan) == clock.today()
-    made = milestones.add_contacts_verified_milestone(plan=plan, user=keeper)
+    made = entries_actions.add_contacts_verified_milestone(plan=plan, user=keeper)
     assert (made.type, made.on) == (MilestoneType.CONTACTS, clock.today())
     assert entries_queries.find_unrecorded_verification(plan) is None
     with clock.freeze(clock.now() + timedelta(days=60)):
@@ -292,7 +292,7 @@ def test_only_a_plan_manager_can_mark_its_contacts_as_verified(db: None) -> None
     plan_entries.entry(section)
     entries_verification.verify_entries(entry_set=SectionEntries(section), user=somebody)
     with pytest.raises(ForbiddenError):
-        milestones.add_contacts_verified_milestone(plan=section.plan, user=somebody)
+        entries_actions.add_contacts_verified_milestone(plan=section.plan, user=somebody)
 
 
 def test_no_access_is_logged_when_nobody_is_named(db: None) -> None:

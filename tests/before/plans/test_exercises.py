@@ -13,8 +13,8 @@ from icalendar import Calendar
 from boucle.before.plans.activation import queries as activation_queries
 from boucle.before.plans.activation.actions import exercises
 from boucle.before.plans.enums import MilestoneType
+from boucle.before.plans.law import actions as law_actions
 from boucle.before.plans.law import deadlines
-from boucle.before.plans.law.actions import reminders
 from boucle.before.plans.models import Exercise, Plan, Reminder
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -165,12 +165,12 @@ def test_coordinators_are_reminded_once_at_two_months_and_once_at_two_weeks(bare
     plan = bare_plan
     planned(plan)
     with clock.freeze(datetime(2027, 1, 16, tzinfo=UTC)):
-        assert reminders.send_reminders() == 0
-    assert [reminders.send_reminders(), reminders.send_reminders()] == [1, 0]
+        assert law_actions.send_reminders() == 0
+    assert [law_actions.send_reminders(), law_actions.send_reminders()] == [1, 0]
     with clock.freeze(datetime(2027, 3, 5, 11, tzinfo=UTC)):
-        assert [reminders.send_reminders(), reminders.send_reminders()] == [1, 0]
+        assert [law_actions.send_reminders(), law_actions.send_reminders()] == [1, 0]
     with clock.freeze(datetime(2027, 3, 19, 11, tzinfo=UTC)):
-        assert reminders.send_reminders() == 0
+        assert law_actions.send_reminders() == 0
     assert list(Reminder.objects.order_by("id").values_list("stage", flat=True)) == ["ahead", "close"]
     [line] = OutgoingEmail.objects.order_by("id")[0].context["fiches"]
     assert (line["title"], line["path"]) == (
@@ -191,7 +191,7 @@ def test_an_exercise_reminder_is_unique_and_has_no_other_subject(bare_plan: Plan
 
 def test_a_cancelled_exercise_disappears_from_every_page_and_email(plan: Plan) -> None:
     row = planned(plan)
-    reminders.send_reminders()
+    law_actions.send_reminders()
     answer = manager_client(plan).post(reverse("plans:exercise_call_off", args=[plan.slug, row.pk]))
     assert answer.status_code == 302
     assert (titles(plan), Reminder.objects.filter(exercise__isnull=False).count()) == ([], 0)

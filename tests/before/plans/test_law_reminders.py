@@ -10,7 +10,7 @@ from django.db import IntegrityError, connection, transaction
 from pytest_django.fixtures import Settings
 
 from boucle.before.plans.enums import MilestoneType, Stage
-from boucle.before.plans.law.actions import reminders
+from boucle.before.plans.law import actions as law_actions
 from boucle.before.plans.models import Plan, Reminder, Section
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import queries as accounts_queries
@@ -53,7 +53,7 @@ def moment() -> Any:
     [(61, None), (60, Stage.AHEAD), (15, Stage.AHEAD), (14, Stage.CLOSE), (0, Stage.CLOSE), (-1, Stage.LATE)],
 )
 def test_reminders_are_sent_two_months_before_two_weeks_before_and_once_late(days: int, stage: Stage | None) -> None:
-    assert reminders.get_reminder_stage(days) == stage
+    assert law_actions.get_reminder_stage(days) == stage
 
 
 @pytest.mark.django_db
@@ -62,10 +62,10 @@ def test_each_stage_is_notified_once(moment: datetime) -> None:
     result = []
     for day in (date(2026, 12, 30), date(2026, 12, 31), date(2027, 1, 15), date(2027, 2, 15), date(2027, 2, 20)):
         with on(day):
-            result.append(reminders.send_reminders())
+            result.append(law_actions.send_reminders())
     for day in (date(2027, 3, 1), date(2027, 3, 2), date(2027, 3, 3), date(2027, 6, 1)):
         with on(day):
-            result.append(reminders.send_reminders())
+            result.append(law_actions.send_reminders())
     assert result == [0, 1, 0, 1, 0, 0, 1, 0, 0]
     rows = Reminder.objects.order_by("sent_at").values_list("plan", "regime", "clock", "due_on", "stage")
     assert list(rows) == [(plan.pk, "pgui", "contacts", DUE, stage) for stage in ("ahead", "close", "late")]
@@ -75,11 +75,11 @@ def test_each_stage_is_notified_once(moment: datetime) -> None:
 def test_the_next_deadline_is_notified_again(moment: datetime) -> None:
     plan = plan_due()
     with on(date(2027, 3, 2)):
-        assert reminders.send_reminders() == 1
+        assert law_actions.send_reminders() == 1
         plan_law_factories.fact(plan, MilestoneType.CONTACTS, date(2027, 3, 2))
-        assert reminders.send_reminders() == 0
+        assert law_actions.send_reminders() == 0
     with on(date(2027, 8, 1)):
-        assert reminders.send_reminders() == 1
+        assert law_actions.send_reminders() == 1
 
 
 @pytest.mark.django_db
@@ -92,7 +92,7 @@ def test_coordinators_get_one_french_email_for_everything(moment: datetime, post
     colleague = accounts.coordinator(plan.territory, email="colleague@bron.example")
     accounts.referent(plan.territory)
     accounts.stranger()
-    assert reminders.send_reminders() == 2
+    assert law_actions.send_reminders() == 2
     assert jobs.send_due() == 2
     assert sorted(mail["To"] for mail in post.mails) == sorted([plans_factories.manager(plan).email, colleague.email])
     mail = post.mails[0]
@@ -113,7 +113,7 @@ def test_coordinators_get_one_french_email_for_everything(moment: datetime, post
 def test_an_installation_in_english_writes_in_english(moment: datetime, post: SmtpHandler, settings: Settings) -> None:
     settings.LANGUAGE_CODE = "en"
     plan = plan_due()
-    reminders.send_reminders()
+    law_actions.send_reminders()
     jobs.send_due()
     (mail,) = post.mails
     assert mail["Subject"] == "One deadline in your plans"
@@ -141,9 +141,9 @@ def test_deputies_and_the_level_above_are_notified_when_nobody_else_is_there(mom
 def test_a_reminder_is_deferred_until_there_is_a_recipient(moment: datetime) -> None:
     plan = plan_due()
     accounts_actions.set_absence(user=plans_factories.manager(plan), until=date(2027, 1, 25))
-    assert reminders.send_reminders() == 0 and not Reminder.objects.exists()
+    assert law_actions.send_reminders() == 0 and not Reminder.objects.exists()
     with on(date(2027, 1, 26)):
-        assert reminders.send_reminders() == 1
+        assert law_actions.send_reminders() == 1
 
 
 @pytest.mark.django_db
@@ -151,13 +151,13 @@ def test_posting_periods_and_unknown_deadlines_trigger_no_reminder(moment: datet
     plan = plan_law_factories.plan_with_checklist(code="dicrim", version=date(2005, 8, 6))
     plan_law_factories.fact(plan, MilestoneType.POSTED, date(2026, 12, 1))
     plan_law_factories.stored(plan, "psc", date(2020, 1, 1))
-    assert reminders.send_reminders() == 0
+    assert law_actions.send_reminders() == 0
 
 
 @pytest.mark.django_db
 def test_emails_are_deleted_with_the_plan_and_with_the_person(moment: datetime) -> None:
     plan = plan_due()
-    reminders.send_reminders()
+    law_actions.send_reminders()
     email = OutgoingEmail.objects.get()
     assert plans_factories.manager(plan).email not in str(email.context) and plans_factories.manager(
         plan
@@ -177,8 +177,8 @@ def test_a_run_is_bounded_and_the_next_one_continues(moment: datetime, monkeypat
             MilestoneType.CONTACTS,
             VERIFIED,
         )
-    monkeypatch.setattr(reminders, "BATCH_SIZE", 2)
-    assert [reminders.send_reminders(), reminders.send_reminders(), reminders.send_reminders()] == [1, 1, 0]
+    monkeypatch.setattr(law_actions, "BATCH_SIZE", 2)
+    assert [law_actions.send_reminders(), law_actions.send_reminders(), law_actions.send_reminders()] == [1, 1, 0]
     assert [len(email.context["fiches"]) for email in OutgoingEmail.objects.order_by("id")] == [2, 1]
 
 
@@ -194,7 +194,7 @@ def test_two_concurrent_workers_queue_one_email() -> None:
         try:
             with clock.freeze(NOON):
                 ready.wait()
-                written.append(reminders.send_reminders())
+                written.append(law_actions.send_reminders())
         finally:
             connection.close()
 
@@ -209,7 +209,7 @@ def test_two_concurrent_workers_queue_one_email() -> None:
 
 
 def test_the_periodic_task_is_registered() -> None:
-    assert registry.PERIODIC_TASKS["plan reminders"].run is reminders.send_reminders
+    assert registry.PERIODIC_TASKS["plan reminders"].run is law_actions.send_reminders
 
 
 CLOCK = {"regime": "pgui", "clock": "contacts", "due_on": DUE, "stage": "ahead", "sent_at": NOON}
@@ -238,6 +238,6 @@ def test_the_database_refuses_a_reminder_that_is_wrong(name: str, wrong: Callabl
 @pytest.mark.django_db
 def test_reminders_are_deleted_with_their_plan(moment: datetime) -> None:
     plan = plan_due()
-    reminders.send_reminders()
+    law_actions.send_reminders()
     plan.delete()
     assert not Reminder.objects.exists()

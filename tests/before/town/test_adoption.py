@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from boucle.before.plans import actions
 from boucle.before.plans.activation.actions import call_out
-from boucle.before.plans.law.actions import reminders
+from boucle.before.plans.law import actions as law_actions
 from boucle.before.plans.models import Interview, Leaflet, Plan
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections.command_posts import list_command_posts
@@ -68,7 +68,7 @@ def test_a_year_later_there_is_one_deadline_and_one_button(village):
     adopt(village, publishes_leaflet=False)
     assert not Leaflet.objects.get().is_public
     with clock.freeze(clock.now() + timedelta(days=370)):
-        reminders.send_reminders()
+        law_actions.send_reminders()
         assert village.plan.reminders.count() == 1
         assert village.client.get(village.url("check")).context["plans"] == [village.plan]
         adopt(village, confirm="1")

@@ -13,7 +13,7 @@ from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import PublicAlert, Zone
-from boucle.foundation.situations.actions.situation import invalidate_pages
+from boucle.foundation.situations.actions import invalidate_pages
 from tests.during.crisis.alerts_helpers import draft
 from tests.factories import accounts, situations
 

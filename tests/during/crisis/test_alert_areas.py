@@ -20,7 +20,7 @@ from boucle.during.crisis.reports import citations, sections
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.workspace.actions import start
 from boucle.foundation.core import clock
-from boucle.foundation.situations.actions.situation import invalidate_pages
+from boucle.foundation.situations.actions import invalidate_pages
 from boucle.foundation.situations.enums import Hazard, Nature
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory, Within

@@ -18,8 +18,8 @@ from boucle.during.crisis.signals import routing
 from boucle.during.crisis.signals.actions import verification
 from boucle.during.crisis.signals.notices import actions as notices_actions
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
+from boucle.during.crisis.workspace import queries as workspace_queries
 from boucle.during.crisis.workspace.actions import closure, retention
-from boucle.during.crisis.workspace.queries import closure as closure_queries
 from boucle.during.mutual_aid.matching.actions import workflow
 from boucle.during.mutual_aid.matching.actions.periodic import process_matches
 from boucle.during.mutual_aid.models import Match
@@ -233,7 +233,7 @@ def test_the_preview_omits_a_question_that_ending_its_alert_settles(crew: Crew) 
     alert = alerts_helpers.send(crew)
     with clock.freeze(alert.expires_at - timedelta(minutes=5)):
         reminders.log_expiring_alerts()
-        inventory = closure_queries.load_open_inventory(crew.room)
+        inventory = workspace_queries.load_open_inventory(crew.room)
     choices = closure.ClosingChoices(alert_ids=frozenset([alert.pk]))
     assert [group.kind for group in inventory.frozen] == ["log_entry"]
     assert closure.without_settled_questions(inventory, choices).frozen == []

@@ -11,7 +11,7 @@ from boucle.during.crisis.open_items.scope import ScopedCount
 from boucle.during.crisis.reports import figures, privacy
 from boucle.during.crisis.signals.actions import triage
 from boucle.during.crisis.workspace import debrief, key_figures
-from boucle.during.crisis.workspace.queries.handover import load_handover
+from boucle.during.crisis.workspace.queries import load_handover
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions

@@ -15,8 +15,8 @@ from boucle.during.crisis.models import LogEntry, Strike, Tick
 from boucle.during.crisis.signals.actions import ingest
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
 from boucle.during.crisis.teams import queries as teams_queries
+from boucle.during.crisis.workspace import queries as workspace_queries
 from boucle.during.crisis.workspace.actions import handover as handover_actions
-from boucle.during.crisis.workspace.queries import handover
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.tasks import actions as tasks_actions
@@ -50,7 +50,7 @@ def test_a_shift_finds_what_is_open_and_nothing_that_is_settled(crew: Crew) -> N
     urgent = write(crew, "L’eau monte quai Perrache", priority=Priority.URGENT)
     old = clock.now() - timedelta(hours=9)
     write(crew, "Ancien", priority=Priority.URGENT, happened_at=old)
-    found = handover.load_handover(crew.room)
+    found = workspace_queries.load_handover(crew.room)
     assert (found.decisions, found.promises, found.questions) == ([decision], [promise], [question])
     assert found.urgent == [urgent]
     assert found.summary == "1 décision, 1 engagement, 1 question"
@@ -59,15 +59,17 @@ def test_a_shift_finds_what_is_open_and_nothing_that_is_settled(crew: Crew) -> N
 def test_an_entry_settled_by_mistake_is_reopened(crew: Crew) -> None:
     question = write(crew, "Qui a la clé ?", EntryKind.QUESTION)
     answer = write(crew, "La clé est au poste", settles=question)
-    assert handover.load_handover(crew.room).questions == []
+    assert workspace_queries.load_handover(crew.room).questions == []
     Strike.objects.create(entry=answer, reason="Ce n’est pas la bonne", at=clock.now(), by=crew.phone)
-    assert handover.load_handover(crew.room).questions == [question]
+    assert workspace_queries.load_handover(crew.room).questions == [question]
 
 
 def test_each_role_finds_what_it_has_still_to_tick(crew: Crew) -> None:
     line = write(crew, "Couper l’eau rue Pasteur", asked_roles=["mayor", "press"])
     Tick.objects.create(entry=line, role="mayor", at=clock.now(), by=crew.mayor)
-    assert handover.load_handover(crew.room).asked == [handover.PendingAcknowledgement(line, ["press"])]
+    assert workspace_queries.load_handover(crew.room).asked == [
+        workspace_queries.PendingAcknowledgement(line, ["press"])
+    ]
 
 
 def test_a_shift_finds_late_tasks_and_signals_that_somebody_checks(crew: Crew) -> None:
@@ -79,7 +81,7 @@ def test_a_shift_finds_late_tasks_and_signals_that_somebody_checks(crew: Crew) -
     situation = crew.room.situation
     draft = tasks_actions.TaskDraft("Ouvrir la salle", role="Logistique", due_at=now - timedelta(hours=1))
     late = tasks_actions.create_task(territory=situation.territory, situation=situation, draft=draft, by=crew.mayor)
-    found = handover.load_handover(crew.room)
+    found = workspace_queries.load_handover(crew.room)
     items = {item.key: item.owner for group in found.groups for item in group.items}
     assert items == {f"signal:{signal.pk}": "Checker", f"task:{late.pk}": "Logistique"}
 

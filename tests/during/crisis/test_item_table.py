@@ -23,8 +23,8 @@ from boucle.during.crisis.signals.actions import triage
 from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.foundation.core import clock
 from boucle.foundation.messages.jobs import send_all_due
+from boucle.foundation.open_items import actions as open_items_actions
 from boucle.foundation.open_items import queries, registry
-from boucle.foundation.open_items.actions import commits, store, triggers
 from boucle.foundation.open_items.enums import Tab
 from boucle.foundation.open_items.models import Change, Item
 from tests import scenes
@@ -104,20 +104,20 @@ def test_the_table_holds_no_words(flood):
 
 def test_the_worker_corrects_and_logs_a_difference(flood, caplog):
     signal = receive(flood.room, DROWNING)
-    assert store.reconcile() == 0
+    assert open_items_actions.reconcile() == 0
     Item.objects.filter(kind="signal").delete()
     assert open_items.list_differences() == [f"signal:{signal.pk}"]
-    assert (store.reconcile(), open_items.list_differences()) == (1, [])
+    assert (open_items_actions.reconcile(), open_items.list_differences()) == (1, [])
     assert f"signal:{signal.pk}" in caplog.text
 
 
 def test_a_rebuild_puts_back_the_triggers_and_what_was_written_without_them(flood):
-    triggers.drop()
+    open_items_actions.drop()
     signal = receive(flood.room, DROWNING)
     assert list_rows(flood) == []
-    store.rebuild()
+    open_items_actions.rebuild()
     assert [row.record_id for row in list_rows(flood)] == [signal.pk]
-    assert not triggers.install()
+    assert not open_items_actions.install()
 
 
 def test_every_kind_can_follow_each_of_its_watches(db):
@@ -128,10 +128,10 @@ def test_every_kind_can_follow_each_of_its_watches(db):
 
 
 def test_settling_a_danger_takes_a_few_statements(flood):
-    store.settle_leftovers()
+    open_items_actions.settle_leftovers()
     helpers.tell(flood, "danger", name="Famille Renkin", address=helpers.OUTSIDE, text="L’eau monte")
     with CaptureQueriesContext(connection) as statements:
-        store.settle()
+        open_items_actions.settle()
     assert len(statements) <= 10
 
 
@@ -153,7 +153,7 @@ def test_an_item_is_written_and_undone_with_its_record():
 @pytest.mark.django_db(transaction=True)
 def test_items_are_still_written_after_a_reconnection_under_other_wrappers():
     with mock.patch.object(connections["default"], "execute_wrappers", []):
-        commits.watch_connection(connections["default"])
+        open_items_actions.watch_connection(connections["default"])
     signal = receive(rooms.crew().room, DROWNING)
     assert Item.objects.get().record_id == signal.pk
 

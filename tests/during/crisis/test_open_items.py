@@ -16,7 +16,7 @@ from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.signals.actions import ingest, triage
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
 from boucle.during.crisis.workspace.actions.closure import close_situation
-from boucle.during.crisis.workspace.queries.handover import load_handover
+from boucle.during.crisis.workspace.queries import load_handover
 from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock, sms

@@ -19,7 +19,7 @@ from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import PublicAlert, Shelter
 from boucle.foundation.core import clock
 from boucle.foundation.situations import actions as situations_actions
-from boucle.foundation.situations.actions.situation import invalidate_pages
+from boucle.foundation.situations.actions import invalidate_pages
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from tests import scenes

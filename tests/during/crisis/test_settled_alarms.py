@@ -7,7 +7,7 @@ from boucle.during.crisis.open_items import ranking
 from boucle.during.crisis.people import doors
 from boucle.during.crisis.signals.actions import triage
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
-from boucle.during.crisis.workspace.queries import handover
+from boucle.during.crisis.workspace import queries as workspace_queries
 from boucle.foundation.core import clock
 from tests import scenes
 from tests.during.crisis.news import helpers
@@ -32,7 +32,7 @@ def open_page(crew, name):
 
 
 def list_rows(crew):
-    groups = handover.load_handover(crew.room).groups
+    groups = workspace_queries.load_handover(crew.room).groups
     return [row for row in ranking.rank_items(groups) if row.stored.case_id]
 
 

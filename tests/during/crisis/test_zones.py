@@ -15,8 +15,8 @@ from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import AlertSubscriber, Notice, PublicAlert, Zone
+from boucle.during.crisis.workspace import queries as workspace_queries
 from boucle.during.crisis.workspace.actions import closure
-from boucle.during.crisis.workspace.queries import closure as closure_queries
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.enums import Outcome
 from boucle.during.mutual_aid.models import Campaign, RegisterAccess, RegisteredPerson
@@ -207,7 +207,7 @@ def test_closing_ends_only_the_chosen_zones_and_the_others_can_be_ended_later(cl
         post_zone(client, crew, kind="road", streets=name, publish=1)
     first, second = Zone.objects.all()
     situation = crew.room.situation
-    assert len(closure_queries.load_open_inventory(crew.room).notices) == 2
+    assert len(workspace_queries.load_open_inventory(crew.room).notices) == 2
     choices = closure.ClosingChoices(notice_ids=frozenset({first.notice_id}))
     situation = closure.close_situation(situation=situation, user=crew.mayor, choices=choices)
     close.process_closing(situation=situation)

@@ -8,8 +8,8 @@ from django.apps import apps
 from django.db import connection
 from django.test import Client
 
+from boucle.foundation.actors import engine as actors_engine
 from boucle.foundation.actors.actions import content
-from boucle.foundation.actors.engine import vocabulary
 from boucle.foundation.actors.models import Actor, Keyword
 from boucle.foundation.actors.queries import suggestions
 from boucle.foundation.lifecycle.enums import State
@@ -44,7 +44,7 @@ def pair() -> tuple[Actor, Actor]:
     ],
 )
 def test_texts_match_by_subject(one: str, other: str, is_match: bool) -> None:
-    assert bool(vocabulary.extract_keywords(one).keys() & vocabulary.extract_keywords(other)) == is_match
+    assert bool(actors_engine.extract_keywords(one).keys() & actors_engine.extract_keywords(other)) == is_match
 
 
 @pytest.mark.django_db

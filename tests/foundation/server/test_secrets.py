@@ -6,7 +6,7 @@ from boucle.foundation.server.actions.settings import encrypt_former_secrets, sa
 from boucle.foundation.server.models import StoredSetting
 from boucle.foundation.server.queries import diagnostics, stored_settings
 from boucle.site.setup import forms
-from boucle.site.setup.views.settings import PAGES
+from boucle.site.setup.views import PAGES
 from tests.factories import contributions
 
 

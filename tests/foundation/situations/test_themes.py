@@ -9,7 +9,7 @@ from django.utils import translation
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.foundation.situations import actions, queries
-from boucle.foundation.situations.actions.themes import save_theme
+from boucle.foundation.situations.actions import save_theme
 from boucle.foundation.situations.models import Theme
 from tests.factories import initiatives
 

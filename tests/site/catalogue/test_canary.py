@@ -14,7 +14,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.site.catalogue.exports import files, inclusion
 from boucle.site.catalogue.ogc import queries as ogc_queries
 from boucle.site.catalogue.queries import datasets
-from boucle.site.catalogue.views.catalogue import SYNTAXES
+from boucle.site.catalogue.views import SYNTAXES
 from tests import scenes
 from tests.factories import contributions, rooms, search
 from tests.site import planted

@@ -5,8 +5,8 @@ from rdflib import DCAT, DCTERMS, RDF, Graph, URIRef
 
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories import actions as territories_actions
+from boucle.site.catalogue import views as catalogue_views
 from boucle.site.catalogue.exports import dcat
-from boucle.site.catalogue.views import catalogue
 from tests.conftest import SHARED
 from tests.factories import contributions
 
@@ -31,7 +31,7 @@ def test_the_catalogue_conforms(flood, client, settings, shapes):
 
 
 def test_the_three_syntaxes_agree_and_every_link_answers(flood, client):
-    graphs = [parse(client, f"/catalogue.{extension}") for extension in catalogue.SYNTAXES]
+    graphs = [parse(client, f"/catalogue.{extension}") for extension in catalogue_views.SYNTAXES]
     assert len({(len(graph), frozenset(graph.objects(None, DCAT.downloadURL))) for graph in graphs}) == 1
     assert isinstance(client.get("/catalogue.jsonld").json()["@context"], dict)
     graph = graphs[0]
@@ -54,7 +54,7 @@ def test_identifiers_outlive_a_new_name_and_a_new_origin(flood, client, settings
 
 def test_pages_follow_one_another(flood, client, monkeypatch):
     territories_actions.open_territory(territory=contributions.commune("Oullins"))
-    monkeypatch.setattr(catalogue, "TERRITORIES_PER_PAGE", 1)
+    monkeypatch.setattr(catalogue_views, "TERRITORIES_PER_PAGE", 1)
     first = parse(client, "/catalogue.rdf")
     second = parse(client, next(first.objects(None, dcat.HYDRA.next)))
     assert len(set((first + second).subjects(RDF.type, DCAT.Dataset))) == 14

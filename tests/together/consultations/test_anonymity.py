@@ -12,12 +12,12 @@ from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.ballots.actions import answers, attendance, participants
 from boucle.together.consultations.enums import Access, ItemType
 from boucle.together.consultations.models import Attendance, Consultation, Group, Panellist, Round, Turnout
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import turnout
-from boucle.together.consultations.queries import lookups
 from tests import scenes
 from tests.factories import consultations as consultations_factories
 from tests.renamed_models import FormerApps
@@ -211,7 +211,9 @@ def test_a_reissued_letter_is_the_same_for_whoever_answered_and_counts_nobody_tw
     assert "has opened the previous one" not in client.get(consultation_url(row, "letters")).content.decode()
     page = client.post(consultation_url(row, "letters"), {"who": [one.panellist.pk for one in people]})
     first, second = (letter["code"] for letter in page.context["letters"])
-    assert [lookups.find_panellist_by_code(code) for code in (first, second)] == [one.panellist for one in people]
+    assert [consultations_queries.find_panellist_by_code(code) for code in (first, second)] == [
+        one.panellist for one in people
+    ]
     with pytest.raises(participants.AlreadyAnsweredError):
         answers.get_or_create_participant(code=first)
     consultations_factories.close_round(round_)

@@ -15,7 +15,7 @@ from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Answer, Consultation, Item, Participant, Round, ShownFeedback
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.setup import actions as setup_actions
 from tests import scenes
 from tests.factories import consultations as consultations_factories
 
@@ -36,7 +36,7 @@ def asked(*types: ItemType, **fields: Any) -> tuple[Consultation, Round, list[It
 
 def ballot(rule: dict[str, Any], costs: tuple[int, ...] = (3, 4, 5)) -> tuple[Consultation, list[Item]]:
     row = consultations_factories.consultation(Method.BUDGET)
-    consultation.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=rule)
+    setup_actions.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=rule)
     items = [consultations_factories.item(row, ItemType.OPTION, cost=cost) for cost in costs]
     consultations_factories.open_round(row, items)
     row.refresh_from_db()

@@ -10,9 +10,9 @@ from boucle.together.consultations.coding.actions import codebook as codebook_ac
 from boucle.together.consultations.consent import actions as consent_actions
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Coder, Consultation
+from boucle.together.consultations.rounds import actions as rounds_actions
 from boucle.together.consultations.rounds import next_step
-from boucle.together.consultations.rounds.actions import rounds
-from boucle.together.consultations.setup.actions import team
+from boucle.together.consultations.setup import actions as setup_actions
 from boucle.together.consultations.setup.decision_rule import DEFAULT_RULES
 from boucle.together.consultations.vote import charts
 from boucle.together.consultations.vote import results as vote_results
@@ -104,7 +104,7 @@ def test_a_second_coder_reads_the_answers_and_holds_nothing_else() -> None:
     codebook_actions.save_codings(consultation=row, user=coder.user, ticks={})
     codebook_actions.update_code(code=code, user=coder.user, label="lampes de poche")
     with pytest.raises(ForbiddenError):
-        team.add_coder(consultation=row, user=coder.user, email="autre@exemple.fr")
+        setup_actions.add_coder(consultation=row, user=coder.user, email="autre@exemple.fr")
     client.post(consultation_url(row, "coding"), {"do": "no-coder", "key": coder.pk})
     assert theirs.get(consultation_url(row, "coding")).status_code == 403
 
@@ -113,7 +113,9 @@ def test_the_rule_stops_after_its_rounds() -> None:
     rule = {**DEFAULT_RULES[Method.DELPHI], "stop": {"rounds_at_most": 1}}
     row = marked(consultations_factories.consultation(rule=rule), 1, 9, 1, 9, 5)
     with pytest.raises(NotAllowedError, match="The rule stops after 1 round"):
-        rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=row.items.all())
+        rounds_actions.plan_round(
+            consultation=row, user=consultations_factories.facilitator(row), items=row.items.all()
+        )
     assert next_step.get_next_step(row, list(row.rounds.all())).route == "close"
     consultations_factories.close(row)
     assert "There is 1 round at most." in read_every_tab(consultation_url(row, "results"), client_for())
@@ -131,7 +133,7 @@ def test_the_rule_stops_once_every_result_is_steady() -> None:
             answers.submit_ballot(participant=participant, code=code)
         consultations_factories.close_round(round_)
     with pytest.raises(NotAllowedError, match="all results are stable"):
-        rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=[item])
+        rounds_actions.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=[item])
 
 
 @pytest.mark.parametrize(("method", "kind"), [(Method.DELPHI, ItemType.SCALE), (Method.VOTE, ItemType.PROPOSAL)])

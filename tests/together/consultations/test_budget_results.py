@@ -12,12 +12,12 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from pytest_django.fixtures import DjangoAssertNumQueries
 
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.ballots.actions import answers, paper
 from boucle.together.consultations.budget import results
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation, Group, Item, Participant
-from boucle.together.consultations.queries import small_cells
-from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.setup import actions as setup_actions
 from tests import scenes
 from tests.factories import consultations
 from tests.roles import read_main
@@ -189,7 +189,7 @@ def test_a_small_family_is_hidden_and_cannot_be_found_by_subtraction() -> None:
     row, (one, _two) = opened(DOTS | {"winners": 1}, [None, None])
     user = consultations.facilitator(row)
     groups = [
-        consultation.add_group(consultation=row, user=user, name=name) for name in ("Soins", "Secours", "Communes")
+        setup_actions.add_group(consultation=row, user=user, name=name) for name in ("Soins", "Secours", "Communes")
     ]
     for group, number in zip(groups, (2, 4, 5), strict=True):
         for _ in range(number):
@@ -264,7 +264,7 @@ def test_query_count_does_not_grow_with_ballots(
 @given(st.dictionaries(st.integers(0, 8), st.integers(1, 12), min_size=1), st.integers(2, 6))
 @settings(max_examples=60, suppress_health_check=[HealthCheck.too_slow, HealthCheck.function_scoped_fixture])
 def test_what_is_hidden_is_never_fewer_people_than_the_smallest_cell(sizes: dict[int, int], minimum: int) -> None:
-    shown = small_cells.select_visible_groups(sizes, minimum)
+    shown = consultations_queries.select_visible_groups(sizes, minimum)
     hidden = sum(size for key, size in sizes.items() if key not in shown)
     assert all(sizes[key] >= minimum for key in shown)
     assert hidden == 0 or hidden >= minimum or not shown

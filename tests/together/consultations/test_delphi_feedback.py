@@ -10,7 +10,7 @@ from boucle.together.consultations.delphi import charts, feedback
 from boucle.together.consultations.delphi.item_stats import Feedback
 from boucle.together.consultations.enums import ItemType, Side
 from boucle.together.consultations.models import Consultation, Item, Participant, Quote, Round
-from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.setup import actions as setup_actions
 from tests.factories import consultations
 
 pytestmark = pytest.mark.django_db
@@ -44,8 +44,8 @@ def rendered(found: Feedback) -> str:
 def families(row: Consultation) -> tuple[Any, Any]:
     user = consultations.facilitator(row)
     return (
-        consultation.add_group(consultation=row, user=user, name="Soins"),
-        consultation.add_group(consultation=row, user=user, name="Réseaux"),
+        setup_actions.add_group(consultation=row, user=user, name="Soins"),
+        setup_actions.add_group(consultation=row, user=user, name="Réseaux"),
     )
 
 

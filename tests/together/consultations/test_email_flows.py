@@ -12,6 +12,7 @@ import pytest
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.coding.actions import codebook as codebook_actions
 from boucle.together.consultations.consent import actions as consent_actions
 from boucle.together.consultations.consent import process
@@ -19,9 +20,8 @@ from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.enums import Access, ConsentStep, ItemType, Method
 from boucle.together.consultations.models import Answer, Ballot, Consultation, Item, Panellist
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.queries import public
+from boucle.together.consultations.rounds import actions as rounds_actions
 from boucle.together.consultations.rounds import next_step
-from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.vote import results as vote_results
 from tests import scenes
 from tests.factories import consultations as consultations_factories
@@ -123,7 +123,7 @@ def test_a_three_round_delphi_is_completed_from_its_emails(asked_group: Group) -
         assert group.sent() == 6
         consultations_factories.close_round(group.row.rounds.get(number=3))
         with pytest.raises(NotAllowedError, match="3"):
-            rounds.plan_round(consultation=group.row, user=group.user, items=[item])
+            rounds_actions.plan_round(consultation=group.row, user=group.user, items=[item])
         group.decide()
         results = client_for().get(consultation_url(group.row, "results")).content.decode()
         assert "6 people answered" in results  # not eight: one of them spoke as three participants
@@ -170,7 +170,7 @@ def test_a_consent_process_emails_at_each_step_and_counts_no_silence(reacted_gro
         assert consent_actions.go_to_next_step(consultation=group.row, user=group.user).step == ConsentStep.DECIDE
     with days(6):
         group.everybody({"value": "1"})
-        assert process.count_final_votes(group.row) == public.count_respondents(group.row) == 6
+        assert process.count_final_votes(group.row) == consultations_queries.count_respondents(group.row) == 6
         group.decide()
     assert process.compute_result(group.row).is_adopted
 

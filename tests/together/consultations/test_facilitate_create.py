@@ -11,7 +11,7 @@ from boucle.foundation.lifecycle.models import Link
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access, Method, Stage
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.setup import actions as setup_actions
 from tests import scenes
 from tests.factories import accounts, contributions
 from tests.factories import consultations as consultations_factories
@@ -160,7 +160,7 @@ def test_its_texts_can_be_edited_until_the_first_round() -> None:
 def test_a_setting_that_never_changes_is_refused() -> None:
     row = consultations_factories.consultation()
     with pytest.raises(TypeError, match="is_anonymous"):
-        consultation.update_settings(
+        setup_actions.update_settings(
             consultation=row, user=consultations_factories.facilitator(row), title="Quoi ?", text="", is_anonymous=False
         )
 

@@ -16,7 +16,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access, ItemType, Stage
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.panel import paper_letters
-from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.setup import actions as setup_actions
 from tests.factories import accounts, contributions
 from tests.factories import consultations as consultations_factories
 from tests.site import axe
@@ -150,7 +150,7 @@ def drafted(place: Territory, user: User) -> Consultation:
     row = consultations_factories.consultation(territory=place, user=user, access=Access.PANEL)
     for type_ in (ItemType.SCALE, ItemType.OPEN, ItemType.CHOICE, ItemType.PLACEMENT):
         consultations_factories.item(row, type_, settings=SETTINGS.get(type_, {}))
-    group = consultation.add_group(consultation=row, user=user, name="Soins", population=40)
+    group = setup_actions.add_group(consultation=row, user=user, name="Soins", population=40)
     consultations_factories.invited(row, 3, group=group)
     return row
 

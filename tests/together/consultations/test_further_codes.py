@@ -8,13 +8,13 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.ballots.actions import answers, participants
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Panellist, PanelPass, Participant, ParticipantPass, Round
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import emails
-from boucle.together.consultations.queries import lookups
 from tests.factories import consultations as consultations_factories
 from tests.together.consultations.facilitate_helpers import client_for
 from tests.together.consultations.panel_helpers import code_in
@@ -45,7 +45,7 @@ def test_a_lost_link_is_replaced_by_email_without_revealing_who_is_invited() -> 
     unknown = client.post(LOST, {"email": "personne@exemple.fr"})
     assert known.content == unknown.content == again.content
     assert OutgoingEmail.objects.count() == before + 1  # not one for each press
-    assert lookups.find_panellist_by_code(latest(somebody)) == somebody
+    assert consultations_queries.find_panellist_by_code(latest(somebody)) == somebody
     assert client.post(LOST, {"email": "pas une adresse"}).status_code == 422
 
 

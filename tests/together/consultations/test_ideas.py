@@ -11,7 +11,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.ideas import actions, queries
 from boucle.together.consultations.models import Consultation, Idea
-from boucle.together.consultations.rounds.actions import rounds
+from boucle.together.consultations.rounds import actions as rounds_actions
 from tests import scenes
 from tests.factories import accounts, consultations, mutual_aid
 from tests.together.visits import deliver, read, signed_in, submit
@@ -87,13 +87,13 @@ def test_a_missing_ambiguous_or_excessive_cost_is_refused(budget):
 def test_the_vote_waits_for_every_idea_and_then_freezes_them(budget):
     user = budget.facilitator
     publish(budget, cost=10)
-    vote = rounds.plan_round(consultation=budget, user=user, items=budget.items.all())
+    vote = rounds_actions.plan_round(consultation=budget, user=user, items=budget.items.all())
     publish(budget, "Bancs", cost=20)
     station, _path = publish(budget, "Gare")
     with pytest.raises(NotAllowedError, match="à étudier"):
-        rounds.open_round(round=vote, by=Principal(user=user))
+        rounds_actions.open_round(round=vote, by=Principal(user=user))
     actions.assess_idea(idea=station, user=user, is_feasible=False, assessment="Hors compétence.")
-    rounds.open_round(round=vote, by=Principal(user=user))
+    rounds_actions.open_round(round=vote, by=Principal(user=user))
     assert [each.item.text for each in vote.asked.all()] == ["Fontaines", "Bancs"]
     assert "Hors compétence." in read(url("idea", station))
     with pytest.raises(NotAllowedError, match="ne peuvent plus"):

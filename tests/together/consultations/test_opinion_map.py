@@ -17,7 +17,7 @@ from boucle.together.consultations.models import Consultation, Group, Item
 from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.opinions import maps
 from boucle.together.consultations.opinions import queries as opinions_queries
-from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.setup import actions as setup_actions
 from tests import scenes
 from tests.factories import accounts, consultations
 from tests.together.consultations import conversations
@@ -232,7 +232,7 @@ def test_families_of_participants_are_compared_with_the_population(
     row, items = conversation
     user = consultations.facilitator(row)
     groups = [
-        consultation.add_group(consultation=row, user=user, name=name, population=100) for name in ("Nord", "Sud")
+        setup_actions.add_group(consultation=row, user=user, name=name, population=100) for name in ("Nord", "Sud")
     ]
     opinions = conversations.camp(12, 1) + conversations.camp(6, -1)
     for at, votes in enumerate(opinions):

@@ -15,12 +15,12 @@ from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.together.consultations.actions import rate_limits
+from boucle.together.consultations import actions as consultations_actions
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Attendance, Consultation, Item, Participant, Statement, Vote
 from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.opinions import queries as opinions_queries
-from boucle.together.consultations.queries import lookups
 from tests import scenes
 from tests.factories import consultations as consultations_factories
 
@@ -228,9 +228,9 @@ def test_an_invitee_can_mark_that_they_have_finished(client: Client) -> None:
     for _ in range(2):
         post(client, f"{page}finish/")
     assert [one.panellist for one in Attendance.objects.all()] == [invitation.panellist]
-    opened = lookups.find_open_round(row)
+    opened = consultations_queries.find_open_round(row)
     assert opened is not None
-    assert invitation.panellist not in lookups.select_nonrespondents(opened)
+    assert invitation.panellist not in consultations_queries.select_nonrespondents(opened)
 
 
 # Statements submitted by participants
@@ -307,7 +307,7 @@ def test_a_network_that_submits_too_many_statements_is_throttled(
     client: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     _row, _items, _participant, page = opinions(1, is_open_to_statements=True)
-    monkeypatch.setattr(rate_limits, "MAX_STATEMENTS", 1)
+    monkeypatch.setattr(consultations_actions, "MAX_STATEMENTS", 1)
     submit_statement(client, page)
     html = post(client, f"{page}statement/", {"text": "Une autre idée."}, 429)
     assert "in an hour" in html

@@ -14,6 +14,7 @@ from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType
@@ -21,8 +22,7 @@ from boucle.together.consultations.models import Consultation, Panellist
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import imports, paper_letters, turnout
 from boucle.together.consultations.panel.import_views import PanelImporter
-from boucle.together.consultations.queries import lookups
-from boucle.together.consultations.rounds.actions import rounds
+from boucle.together.consultations.rounds import actions as rounds_actions
 from tests import import_pages, scenes
 from tests.factories import accounts, panels
 from tests.factories import consultations as consultations_factories
@@ -93,9 +93,12 @@ def test_somebody_without_an_address_is_led_to_their_letter_and_the_code_opens(r
     code = printed.context["letters"][0]["code"]
     assert code in printed.content.decode() and "<svg" in printed.content.decode()
     assert printed["Cache-Control"] and "no-store" in printed["Cache-Control"]
-    assert lookups.find_panellist_by_code(code) == somebody
+    assert consultations_queries.find_panellist_by_code(code) == somebody
     again = client.post(to_letters, {"who": [somebody.pk]}).context["letters"][0]["code"]
-    assert (lookups.find_panellist_by_code(code), lookups.find_panellist_by_code(again)) == (somebody, somebody)
+    assert (
+        consultations_queries.find_panellist_by_code(code),
+        consultations_queries.find_panellist_by_code(again),
+    ) == (somebody, somebody)
 
 
 def test_letters_for_nobody_are_refused(row: Consultation) -> None:
@@ -208,7 +211,11 @@ def test_a_renewed_code_opens_beside_the_lost_one(row: Consultation) -> None:
     page = client.post(consultation_url(row, "panel_renew", lost.panellist.pk), follow=True)
     assert "Earlier links still work." in page.content.decode()
     fresh = code_in(OutgoingEmail.objects.order_by("-pk")[0])
-    assert lookups.find_panellist_by_code(fresh) == lookups.find_panellist_by_code(lost.code) == lost.panellist
+    assert (
+        consultations_queries.find_panellist_by_code(fresh)
+        == consultations_queries.find_panellist_by_code(lost.code)
+        == lost.panellist
+    )
 
 
 def test_with_a_linking_key_the_participant_follows_the_new_code() -> None:
@@ -350,7 +357,7 @@ def test_the_questions_follow_each_letter_and_a_blank_ballot_can_be_copied(row: 
     client = client_for(consultations_factories.facilitator(row))
     assert "Plan the round first" in client.get(consultation_url(row, "blank_sheet")).content.decode()
     client.post(consultation_url(row, "panel"), {"name": "Voisine du 4e"})
-    rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=items)
+    rounds_actions.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=items)
     blank = client.get(consultation_url(row, "blank_sheet")).content.decode()
     emails = client.post(consultation_url(row, "letters"), {"who": [Panellist.objects.get().pk]}).content.decode()
     for page in (blank, emails):

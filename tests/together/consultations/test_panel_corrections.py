@@ -6,10 +6,10 @@ import pytest
 
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.enums import Access
-from boucle.together.consultations.queries import lookups
 from tests.factories import consultations
 from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 from tests.together.consultations.panel_helpers import code_in
@@ -40,10 +40,10 @@ def test_corrections_apply_and_revoke_the_old_link_until_the_person_takes_part()
     old = code_in(OutgoingEmail.objects.get(contact__email="ida@example.org"))
     before = list_panel(row)
     assert "Possible duplicate" in send(row, "Ida Cros;namesake@example.org;Habitants\n", corrects=False)
-    assert list_panel(row) == before and lookups.find_panellist_by_code(old)
+    assert list_panel(row) == before and consultations_queries.find_panellist_by_code(old)
     assert "Group corrected (before: Habitants)" in send(row, CORRECTED)
     corrected = [(f"{name}@example.org", "Soins") for name in ("lise", "cros", "tom")]
-    assert list_panel(row) == corrected and lookups.find_panellist_by_code(old) is None
+    assert list_panel(row) == corrected and consultations_queries.find_panellist_by_code(old) is None
     answers.get_or_create_participant(code=code_in(OutgoingEmail.objects.get(contact__email="cros@example.org")))
     assert "already opened their link" in send(row, "Ida Cros;ida@example.org;Soins\n")
     assert list_panel(row) == corrected

@@ -9,6 +9,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.budget import presentation, results
 from boucle.together.consultations.consent import actions as consent_actions
@@ -17,7 +18,6 @@ from boucle.together.consultations.enums import Access, ConsentStep, ItemType, M
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import turnout
-from boucle.together.consultations.queries import public
 from boucle.together.consultations.setup.decision_rule import DEFAULT_RULES
 from tests.factories import consultations as consultations_factories
 from tests.together.consultations import consent_factory
@@ -119,7 +119,7 @@ def test_one_person_is_heard_once_of_a_proposal_by_whichever_code() -> None:
     consent_actions.raise_objection(
         participant=participant, reason="Il y a trois marches.", code=first
     )  # they see a harm after all
-    assert (quorum.count_responses(row).responded, public.count_respondents(row)) == (1, 1)
+    assert (quorum.count_responses(row).responded, consultations_queries.count_respondents(row)) == (1, 1)
     with clock.freeze(clock.now() + timedelta(days=1)):
         assert panel_actions.remind_nonrespondents(round=row.rounds.get(), user=user) == 2  # of three
     row = consent_actions.go_to_next_step(consultation=row, user=user, despite_silence=True)

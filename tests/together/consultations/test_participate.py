@@ -12,7 +12,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from boucle.foundation.core import clock
-from boucle.together.consultations.actions import rate_limits
+from boucle.together.consultations import actions as consultations_actions
 from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
@@ -25,8 +25,8 @@ from boucle.together.consultations.models import (
     Participant,
     ShownFeedback,
 )
-from boucle.together.consultations.rounds.actions import rounds
-from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.rounds import actions as rounds_actions
+from boucle.together.consultations.setup import actions as setup_actions
 from tests import scenes
 from tests.factories import consultations as consultations_factories
 
@@ -85,7 +85,7 @@ def test_a_code_that_a_form_did_not_draw_is_not_taken(client: Client) -> None:
 
 def test_where_there_are_families_one_is_chosen(client: Client) -> None:
     row = consultations_factories.consultation()
-    group = consultation.add_group(consultation=row, user=consultations_factories.facilitator(row), name="Secours")
+    group = setup_actions.add_group(consultation=row, user=consultations_factories.facilitator(row), name="Secours")
     consultations_factories.open_round(row)
     address = f"/c/{row.contribution.reference}/join/"
     assert "Secours" in post(client, address, {}, 200)
@@ -112,7 +112,7 @@ def test_a_consultation_in_preparation_is_not_there_for_a_stranger(client: Clien
 def test_a_network_that_joins_too_often_is_throttled(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     row = consultations_factories.consultation()
     consultations_factories.open_round(row)
-    monkeypatch.setattr(rate_limits, "MAX_JOINS", 2)
+    monkeypatch.setattr(consultations_actions, "MAX_JOINS", 2)
     address = f"/c/{row.contribution.reference}/join/"
     for _ in range(2):
         post(Client(), address)
@@ -387,7 +387,9 @@ def test_between_two_rounds_the_page_shows_what_comes_next(
     row, items, page = one_scale
     consultations_factories.close_round(row.rounds.get())
     opens = clock.now() + timedelta(days=3)
-    rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=items, opens_at=opens)
+    rounds_actions.plan_round(
+        consultation=row, user=consultations_factories.facilitator(row), items=items, opens_at=opens
+    )
     assert "The next round opens on" in get(client, page)
 
 

@@ -10,7 +10,7 @@ from django.test.utils import CaptureQueriesContext
 
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Answer, Ballot, Item
-from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.setup import actions as setup_actions
 from tests.factories import consultations as consultations_factories
 
 pytestmark = pytest.mark.django_db
@@ -22,7 +22,7 @@ RANKS = DOTS | {"ballot": "ranking", "points": 3}
 
 def ballot(rule: dict[str, Any], number: int = 3) -> tuple[list[Item], str]:
     row = consultations_factories.consultation(Method.BUDGET)
-    consultation.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=rule)
+    setup_actions.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=rule)
     items = [consultations_factories.item(row, ItemType.OPTION, cost=3000 + 1000 * place) for place in range(number)]
     consultations_factories.open_round(row, items)
     _participant, code = consultations_factories.participant(row)

@@ -10,7 +10,7 @@ from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Answer, Ballot, Consultation, Item, Vote
 from boucle.together.consultations.opinions import queries as opinions_queries
-from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.setup import actions as setup_actions
 from tests.factories import consultations as consultations_factories
 from tests.site import axe
 
@@ -279,7 +279,7 @@ def test_the_other_pages_are_accessible_on_a_phone(page: Page) -> None:
     answers.submit_ballot(participant=participant, code=code)
     consultations_factories.close_round(round_)
     consultations_factories.open_round(row, items)
-    consultation.add_group(consultation=row, user=consultations_factories.facilitator(row), name="Secours")
+    setup_actions.add_group(consultation=row, user=consultations_factories.facilitator(row), name="Secours")
     page.set_viewport_size(PHONE)
     for step in ("", f"{items[0].number}/", "link/"):
         looked_at(page, f"/take-part/{code}/{step}")

@@ -16,15 +16,15 @@ from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Consultation, Item
 from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.queries import public
-from boucle.together.consultations.rounds.actions import rounds
+from boucle.together.consultations.rounds import actions as rounds_actions
+from boucle.together.consultations.setup import actions as setup_actions
 from boucle.together.consultations.setup import rule_text
-from boucle.together.consultations.setup.actions import consultation
 from boucle.together.consultations.setup.decision_rule import DEFAULT_RULES
 from tests.factories import consultations as consultations_factories
 from tests.factories import contributions
@@ -140,7 +140,7 @@ def test_between_two_rounds_nothing_is_to_be_done() -> None:
     html = shown(row)
     assert "The answers are being read." in html
     user, ahead = consultations_factories.facilitator(row), clock.now() + timedelta(days=2)
-    rounds.plan_round(consultation=row, user=user, items=row.items.all(), opens_at=ahead)
+    rounds_actions.plan_round(consultation=row, user=user, items=row.items.all(), opens_at=ahead)
     assert "The next round opens" in shown(row)
 
 
@@ -162,17 +162,17 @@ def test_hidden_results_are_not_linked_while_it_runs_and_shown_ones_are() -> Non
 def test_participation_is_counted_against_the_panel_and_small_families_are_hidden() -> None:
     row = consultations_factories.consultation(access=Access.PUBLIC, population=4200)
     user = consultations_factories.facilitator(row)
-    big, small = (consultation.add_group(consultation=row, user=user, name=name) for name in ("Soins", "Secours"))
+    big, small = (setup_actions.add_group(consultation=row, user=user, name=name) for name in ("Soins", "Secours"))
     round_ = consultations_factories.open_round(row)
     for group, people in ((big, 12), (small, 2)):
         for _ in range(people):
             consultations_factories.answered(round_, 7, group=group)
-    part = public.get_public_turnout(row)
+    part = consultations_queries.get_public_turnout(row)
     assert (part.respondents, part.population) == (14, 4200)
     assert {family.group.name: family.answered for family in part.groups} == {"Soins": None, "Secours": None}
     for _ in range(3):
         consultations_factories.answered(round_, 7, group=small)
-    families = public.get_public_turnout(row).groups
+    families = consultations_queries.get_public_turnout(row).groups
     assert {family.group.name: family.answered for family in families} == {"Soins": 12, "Secours": 5}
 
 
@@ -187,7 +187,7 @@ def test_a_panel_counts_those_who_stopped_but_never_one_alone_where_anonymity_is
     answers.save_answer(participant=participant, item=round_.asked.get().item, value=4)
     answers.submit_ballot(participant=participant, code=people[0].code)
     panel_actions.opt_out(panellist=people[1].panellist)
-    part = public.get_public_turnout(row)
+    part = consultations_queries.get_public_turnout(row)
     assert (part.respondents, part.invited, part.stopped, part.share) == (1, 3, stopped, 1 / 3)
     assert [turn.sent for turn in part.rounds] == [1]
 
@@ -199,9 +199,9 @@ def test_an_opinion_map_counts_who_voted() -> None:
     row.refresh_from_db()
     participant, _code = consultations_factories.participant(row)
     consultations_factories.participant(row)
-    assert public.count_respondents(row) == 0
+    assert consultations_queries.count_respondents(row) == 0
     opinions_actions.cast_vote(participant=participant, item=item, value=1)
-    assert public.count_respondents(row) == 1
+    assert consultations_queries.count_respondents(row) == 1
 
 
 def test_a_question_shows_those_that_it_comes_from() -> None:
@@ -214,7 +214,7 @@ def test_a_question_shows_those_that_it_comes_from() -> None:
     assert "Origin of the questions" not in shown(row)
     burning = consultations_factories.item(row, ItemType.OPTION, "Qui pense à l’eau ?", parents=collected)
     consultations_factories.item(row, ItemType.OPTION, "À quelles conditions garde-t-on de l’eau ?", parents=[burning])
-    [lineage] = public.list_lineages(row)
+    [lineage] = consultations_queries.list_lineages(row)
     assert (lineage.tip.text, lineage.generations) == (
         "À quelles conditions garde-t-on de l’eau ?",
         [collected, [burning]],
@@ -275,7 +275,7 @@ def test_the_page_is_for_everybody_and_names_nobody_who_holds_it() -> None:
     row = opened()
     html = shown(row)
     assert consultations_factories.facilitator(row).email not in html
-    rounds.close_consultation(
+    rounds_actions.close_consultation(
         consultation=row, by=lifecycle_rules.Principal(user=consultations_factories.facilitator(row))
     )
     assert consultations_factories.facilitator(row).email not in shown(row)

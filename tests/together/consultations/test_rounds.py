@@ -15,13 +15,13 @@ from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError, Principal
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method, Stage
 from boucle.together.consultations.models import Consultation, Round
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.queries import lookups
-from boucle.together.consultations.rounds.actions import rounds, schedule
-from boucle.together.consultations.setup.actions import consultation, items
+from boucle.together.consultations.rounds import actions as rounds_actions
+from boucle.together.consultations.setup import actions as setup_actions
 from tests import scenes
 from tests.factories import accounts, contributions
 from tests.factories import consultations as consultations_factories
@@ -37,7 +37,7 @@ def row() -> Consultation:
 
 
 def planned(row: Consultation, **fields: Any) -> Round:
-    return rounds.plan_round(
+    return rounds_actions.plan_round(
         consultation=row,
         user=consultations_factories.facilitator(row),
         **{"items": [consultations_factories.item(row)], **fields},
@@ -45,7 +45,7 @@ def planned(row: Consultation, **fields: Any) -> Round:
 
 
 def opened(row: Consultation, round_: Round) -> Round:
-    return rounds.open_round(round=round_, by=Principal(user=consultations_factories.facilitator(row)))
+    return rounds_actions.open_round(round=round_, by=Principal(user=consultations_factories.facilitator(row)))
 
 
 def test_a_consultation_is_linked_to_what_it_may_change() -> None:
@@ -58,11 +58,11 @@ def test_a_consultation_is_linked_to_what_it_may_change() -> None:
 
 def test_the_first_round_locks_the_rule_and_publishes(row: Consultation, in_english: None) -> None:
     round_ = opened(row, planned(row))
-    row = lookups.find_consultation(row.contribution.reference) or row
+    row = consultations_queries.find_consultation(row.contribution.reference) or row
     assert (row.stage, row.contribution.state, round_.is_open) == (Stage.OPEN, State.PUBLISHED, True)
     assert row.rule_locked_at is not None and len(row.rule_hash) == 64
     with pytest.raises(NotAllowedError, match="it can no longer change"):
-        consultation.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule={})
+        setup_actions.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule={})
 
 
 def test_the_database_protects_a_locked_rule_and_an_opened_round(row: Consultation) -> None:
@@ -95,19 +95,19 @@ def test_each_round_emails_remaining_panellists_and_reinvites_absent_ones() -> N
 def test_a_round_that_opens_at_its_hour_closes_at_its_hour(row: Consultation) -> None:
     now = clock.now()
     planned(row, opens_at=now + HOUR, closes_at=now + 2 * HOUR)
-    assert rounds.process_due_rounds() == 0
+    assert rounds_actions.process_due_rounds() == 0
     with clock.freeze(now + HOUR):
-        assert rounds.process_due_rounds() == 1
-        assert lookups.find_open_round(row) is not None
+        assert rounds_actions.process_due_rounds() == 1
+        assert consultations_queries.find_open_round(row) is not None
     with clock.freeze(now + 2 * HOUR):
-        assert (rounds.process_due_rounds(), rounds.process_due_rounds()) == (1, 0)
+        assert (rounds_actions.process_due_rounds(), rounds_actions.process_due_rounds()) == (1, 0)
     assert Consultation.objects.get().stage == Stage.BETWEEN
 
 
 def test_a_planned_round_whose_panel_is_missing_waits_for_its_facilitator() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     planned(row, opens_at=clock.now() - HOUR)
-    assert rounds.process_due_rounds() == 0
+    assert rounds_actions.process_due_rounds() == 0
     assert Consultation.objects.get().stage == Stage.DRAFT
 
 
@@ -138,11 +138,13 @@ def test_each_opening_and_close_invalidates_the_public_pages(row: Consultation) 
 def test_a_planned_round_can_be_edited_and_an_open_one_only_extended(row: Consultation) -> None:
     user, round_ = consultations_factories.facilitator(row), planned(row)
     other = consultations_factories.item(row)
-    changed = schedule.update_round(round=round_, user=user, items=[other], introduction="Bonjour", closes_at=None)
+    changed = rounds_actions.update_round(
+        round=round_, user=user, items=[other], introduction="Bonjour", closes_at=None
+    )
     assert ([a.item for a in changed.asked.all()], changed.introduction) == ([other], "Bonjour")
     round_ = opened(row, changed)
     later = clock.now() + HOUR
-    assert schedule.extend_round(round=round_, user=user, closes_at=later).closes_at == later
+    assert rounds_actions.extend_round(round=round_, user=user, closes_at=later).closes_at == later
     assert Consultation.objects.get().closes_at == later
 
 
@@ -151,7 +153,7 @@ def test_the_panel_is_told_once_of_a_new_end_date(row: Consultation) -> None:
     round_ = opened(row, planned(row, closes_at=clock.now() + 48 * HOUR))
     sooner = clock.now() + HOUR
     for _ in range(2):
-        schedule.extend_round(round=round_, user=consultations_factories.facilitator(row), closes_at=sooner)
+        rounds_actions.extend_round(round=round_, user=consultations_factories.facilitator(row), closes_at=sooner)
     first, _ = OutgoingEmail.objects.filter(template=Template.PANEL_ROUND)
     text = render_to_string("messages/mail/panel_round.txt", first.context)
     assert text.startswith("Nouvelle date de fin") and format_datetime(sooner) in text
@@ -185,25 +187,27 @@ def two_at_once(row: Consultation) -> None:
 def emptied(row: Consultation) -> None:
     item = consultations_factories.item(row)
     round_ = planned(row, items=[item])
-    consultation.delete_item(item=item, user=consultations_factories.facilitator(row))
+    setup_actions.delete_item(item=item, user=consultations_factories.facilitator(row))
     opened(row, round_)
 
 
 def late_change(row: Consultation) -> None:
     round_ = opened(row, planned(row))
-    schedule.update_round(
+    rounds_actions.update_round(
         round=round_, user=consultations_factories.facilitator(row), items=[consultations_factories.item(row)]
     )
 
 
 def closed_end(row: Consultation) -> None:
     round_ = opened(row, planned(row))
-    schedule.extend_round(round=round_, user=consultations_factories.facilitator(row), closes_at=clock.now() - HOUR)
+    rounds_actions.extend_round(
+        round=round_, user=consultations_factories.facilitator(row), closes_at=clock.now() - HOUR
+    )
 
 
 def end_of_a_closed_one(row: Consultation) -> None:
     round_ = consultations_factories.close_round(opened(row, planned(row)))
-    schedule.extend_round(round=round_, user=consultations_factories.facilitator(row), closes_at=None)
+    rounds_actions.extend_round(round=round_, user=consultations_factories.facilitator(row), closes_at=None)
 
 
 def closed_twice(row: Consultation) -> None:
@@ -215,19 +219,19 @@ def closed_twice(row: Consultation) -> None:
 def asked_then_changed(row: Consultation) -> None:
     item = consultations_factories.item(row)
     opened(row, planned(row, items=[item]))
-    consultation.update_item(item=item, user=consultations_factories.facilitator(row), text="Autre chose")
+    setup_actions.update_item(item=item, user=consultations_factories.facilitator(row), text="Autre chose")
 
 
 def asked_then_removed(row: Consultation) -> None:
     item = consultations_factories.item(row)
     opened(row, planned(row, items=[item]))
-    consultation.delete_item(item=item, user=consultations_factories.facilitator(row))
+    setup_actions.delete_item(item=item, user=consultations_factories.facilitator(row))
 
 
 def asked_then_moved(row: Consultation) -> None:
     item = consultations_factories.item(row)
     opened(row, planned(row, items=[item]))
-    items.move_item(item=item, user=consultations_factories.facilitator(row), is_up=True)
+    setup_actions.move_item(item=item, user=consultations_factories.facilitator(row), is_up=True)
 
 
 def unwritten(row: Consultation) -> None:
@@ -236,13 +240,13 @@ def unwritten(row: Consultation) -> None:
 
 def untitled(row: Consultation) -> None:
     place = row.contribution.territory
-    consultation.create_consultation(
+    setup_actions.create_consultation(
         territory=place, user=accounts.coordinator(place), title=" ", text="", method=Method.VOTE
     )
 
 
 def nameless_group(row: Consultation) -> None:
-    consultation.add_group(consultation=row, user=consultations_factories.facilitator(row), name=" ")
+    setup_actions.add_group(consultation=row, user=consultations_factories.facilitator(row), name=" ")
 
 
 def item_after_the_close(row: Consultation) -> None:
@@ -252,11 +256,11 @@ def item_after_the_close(row: Consultation) -> None:
 
 
 def broken_rule(row: Consultation) -> None:
-    consultation.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=[1])
+    setup_actions.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=[1])
 
 
 def no_lines(row: Consultation) -> None:
-    items.import_items(
+    setup_actions.import_items(
         consultation=row, user=consultations_factories.facilitator(row), type=ItemType.SCALE, lines=[" "]
     )
 
@@ -338,27 +342,27 @@ def test_each_disallowed_action_raises_an_error_with_a_message(
 def test_an_unparsable_rule_is_rejected(method: Method, rule: dict[str, Any], sentence: str, in_english: None) -> None:
     row = consultations_factories.consultation(method)
     with pytest.raises(NotAllowedError) as error:
-        consultation.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=rule)
+        setup_actions.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=rule)
     assert str(error.value) == sentence
 
 
 def test_a_stranger_does_none_of_it(row: Consultation) -> None:
     somebody, item, round_ = accounts.stranger(), consultations_factories.item(row), planned(row)
     for forbidden in (
-        lambda: rounds.plan_round(consultation=row, user=somebody, items=[item]),
-        lambda: rounds.open_round(round=round_, by=Principal(user=somebody)),
-        lambda: rounds.open_round(round=round_, by=Principal()),
-        lambda: rounds.close_consultation(consultation=row, by=Principal(user=somebody)),
-        lambda: schedule.update_round(round=round_, user=somebody, items=[item]),
-        lambda: schedule.extend_round(round=round_, user=somebody, closes_at=None),
-        lambda: consultation.add_item(consultation=row, user=somebody, type=ItemType.OPEN, text="Quoi ?"),
-        lambda: items.import_items(consultation=row, user=somebody, type=ItemType.OPEN, lines=["Quoi ?"]),
-        lambda: consultation.update_item(item=item, user=somebody, text="Quoi ?"),
-        lambda: items.move_item(item=item, user=somebody, is_up=True),
-        lambda: consultation.delete_item(item=item, user=somebody),
-        lambda: consultation.update_rule(consultation=row, user=somebody, rule=row.rule),
-        lambda: consultation.add_group(consultation=row, user=somebody, name="Soins"),
-        lambda: consultation.update_settings(consultation=row, user=somebody, title="Quoi ?", text=""),
+        lambda: rounds_actions.plan_round(consultation=row, user=somebody, items=[item]),
+        lambda: rounds_actions.open_round(round=round_, by=Principal(user=somebody)),
+        lambda: rounds_actions.open_round(round=round_, by=Principal()),
+        lambda: rounds_actions.close_consultation(consultation=row, by=Principal(user=somebody)),
+        lambda: rounds_actions.update_round(round=round_, user=somebody, items=[item]),
+        lambda: rounds_actions.extend_round(round=round_, user=somebody, closes_at=None),
+        lambda: setup_actions.add_item(consultation=row, user=somebody, type=ItemType.OPEN, text="Quoi ?"),
+        lambda: setup_actions.import_items(consultation=row, user=somebody, type=ItemType.OPEN, lines=["Quoi ?"]),
+        lambda: setup_actions.update_item(item=item, user=somebody, text="Quoi ?"),
+        lambda: setup_actions.move_item(item=item, user=somebody, is_up=True),
+        lambda: setup_actions.delete_item(item=item, user=somebody),
+        lambda: setup_actions.update_rule(consultation=row, user=somebody, rule=row.rule),
+        lambda: setup_actions.add_group(consultation=row, user=somebody, name="Soins"),
+        lambda: setup_actions.update_settings(consultation=row, user=somebody, title="Quoi ?", text=""),
     ):
         with pytest.raises(ForbiddenError):
             forbidden()
@@ -368,10 +372,10 @@ def test_items_trade_places_around_what_was_asked(row: Consultation) -> None:
     user = consultations_factories.facilitator(row)
     first, asked, last = (consultations_factories.item(row, text=text) for text in ("un", "deux", "trois"))
     consultations_factories.open_round(row, [asked])
-    items.move_item(item=last, user=user, is_up=True)
+    setup_actions.move_item(item=last, user=user, is_up=True)
     assert [item.text for item in row.items.all()] == ["trois", "deux", "un"]
     first.refresh_from_db()
-    items.move_item(item=first, user=user, is_up=False)
+    setup_actions.move_item(item=first, user=user, is_up=False)
     assert [item.text for item in row.items.all()] == ["trois", "deux", "un"]
 
 
@@ -379,7 +383,7 @@ def test_adding_many_lines_creates_no_duplicates_and_can_be_repeated(row: Consul
     consultations_factories.item(row, text="Prévenir les voisins")
     lines = ["prévenir les voisins", "Ouvrir une salle", " Ouvrir  une salle "]
     for expected in (1, 0):
-        found = items.import_items(
+        found = setup_actions.import_items(
             consultation=row, user=consultations_factories.facilitator(row), type=ItemType.SCALE, lines=lines
         )
         assert (len(found.created), len(found.duplicates)) == (expected, 3 - expected)

@@ -4,9 +4,9 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Answer, Quote
-from boucle.together.consultations.queries import electorate
 from tests.factories import consultations
 
 pytestmark = pytest.mark.django_db
@@ -37,11 +37,14 @@ def test_consensus_needs_the_whole_panel_and_a_published_verdict_does_not_move()
     consultations.open_round(row, [consultations.item(row, ItemType.PROPOSAL)])
     row = consultations.close(row)
     row.panel.update(invited_on=None)
-    assert electorate.count_electorate(row) == 3
-    assert [electorate.judge(row, ["yes"] * count, 3).outcome for count in (2, 3)] == ["consent", "consensus"]
-    assert not electorate.judge(row, ["yes"] * 3, 3, is_blocked=True).compared.consensus.met
+    assert consultations_queries.count_electorate(row) == 3
+    assert [consultations_queries.judge(row, ["yes"] * count, 3).outcome for count in (2, 3)] == [
+        "consent",
+        "consensus",
+    ]
+    assert not consultations_queries.judge(row, ["yes"] * 3, 3, is_blocked=True).compared.consensus.met
     row.electorate = None  # closed by an earlier release
-    assert electorate.judge(row, ["yes"] * 2, 3).outcome == "consensus"
+    assert consultations_queries.judge(row, ["yes"] * 2, 3).outcome == "consensus"
 
 
 def test_the_reasons_lead_to_the_choice_of_quotes_and_back(client: Client) -> None:

@@ -10,7 +10,7 @@ from pytest_django.fixtures import DjangoAssertNumQueries
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Ballot, Consultation, Item
-from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.setup import actions as setup_actions
 from boucle.together.consultations.vote import results
 from tests.factories import accounts, consultations
 
@@ -117,7 +117,7 @@ def test_a_small_family_is_masked() -> None:
     row, item = opened()
     user = consultations.facilitator(row)
     groups = [
-        consultation.add_group(consultation=row, user=user, name=name) for name in ("Soins", "Secours", "Communes")
+        setup_actions.add_group(consultation=row, user=user, name=name) for name in ("Soins", "Secours", "Communes")
     ]
     for group, values in zip(groups, ([1, 1, 1], [-1, -1], [1] * 4), strict=True):
         cast(row, item, values, group=group)

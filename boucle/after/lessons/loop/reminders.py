@@ -12,9 +12,9 @@ from django.db.models import Max
 from django.urls import reverse
 from django.utils import translation
 
+from boucle.after.lessons import queries
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
-from boucle.after.lessons.queries import lookups
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.core import clock
@@ -37,7 +37,7 @@ class StalledLesson:
 
 def list_stalled_lessons() -> Iterator[StalledLesson]:
     lessons = (
-        lookups.select_lessons().filter(stage__in=list(MAX_DAYS_IN_STAGE)).exclude(contribution__state=State.WITHDRAWN)
+        queries.select_lessons().filter(stage__in=list(MAX_DAYS_IN_STAGE)).exclude(contribution__state=State.WITHDRAWN)
     )
     now = clock.now()
     shortest = min(MAX_DAYS_IN_STAGE.values())

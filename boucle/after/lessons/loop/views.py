@@ -6,11 +6,10 @@ from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponseBase
 from django.views.decorators.http import require_safe
 
-from boucle.after.lessons import rules
+from boucle.after.lessons import queries as lessons_queries
+from boucle.after.lessons import rules, views
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.loop import queries, summary
-from boucle.after.lessons.queries import lookups
-from boucle.after.lessons.views import base
 from boucle.foundation.core import page_cache
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
@@ -22,7 +21,7 @@ PAGE_SIZE = 10
 def loop_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Show a territory's learning loop: counts, delays and where lessons stall."""
     place = layout.enter_group(request, slug)
-    response = base.render_lessons_page(request, "loop", _build_loop_context(request, place))
+    response = views.render_lessons_page(request, "loop", _build_loop_context(request, place))
     return page_cache.mark_public_if_anonymous(request, response, place)
 
 
@@ -35,7 +34,7 @@ def _build_loop_context(request: HttpRequest, place: Territory) -> dict[str, Any
         "figure": summary.build_loop_chart(counts) if counts.lessons or counts.witnesses else None,
         "bottlenecks": summary.list_bottlenecks(counts),
         "health": summary.list_health_indicators(counts),
-        "example": lookups.list_public_lessons(place).filter(stage=Stage.VERIFIED).first(),
+        "example": lessons_queries.list_public_lessons(place).filter(stage=Stage.VERIFIED).first(),
         "can_manage": rules.can_manage(place.pk, request.user),
     }
 
@@ -44,10 +43,10 @@ def _build_loop_context(request: HttpRequest, place: Territory) -> dict[str, Any
 def error_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's lessons that are published as errors or as successes."""
     place = layout.enter_group(request, slug)
-    lessons = lookups.list_public_lessons(place)
+    lessons = lessons_queries.list_public_lessons(place)
     context = {
         "place": place,
         "errors": Paginator(lessons.filter(is_error=True), PAGE_SIZE).get_page(request.GET.get("page")),
         "good": Paginator(lessons.filter(is_positive=True), PAGE_SIZE).get_page(request.GET.get("good")),
     }
-    return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "errors", context), place)
+    return page_cache.mark_public_if_anonymous(request, views.render_lessons_page(request, "errors", context), place)

@@ -3,7 +3,7 @@
 from django.core.paginator import Paginator
 from django.http import HttpResponse
 
-from boucle.after.lessons.views import base
+from boucle.after.lessons import views
 from boucle.during.crisis.models import NeighbourSite
 from boucle.during.crisis.neighbour_sites.actions import sites
 from boucle.foundation.accounts import rules as accounts_rules
@@ -16,7 +16,7 @@ OUTCOMES = {"worked": True, "failed": False}
 @member_view("GET")
 def lesson_list(request: MemberRequest, slug: str) -> HttpResponse:
     """List the lessons of followed sites, newest first. `?outcome=` keeps what `worked` or `failed`."""
-    place, user = base.get_managed_territory(request, slug)
+    place, user = views.get_managed_territory(request, slug)
     followed = NeighbourSite.objects.filter(territory=place, is_on=True)
     rows = [{**row, "site": site.name} for site in followed for row in site.datasets.get("lessons", [])]
     outcome = request.GET.get("outcome", "")
@@ -30,4 +30,4 @@ def lesson_list(request: MemberRequest, slug: str) -> HttpResponse:
         "shown": {outcome if outcome in OUTCOMES else "all": True},
         "can_follow": accounts_rules.can_coordinate(user, place.pk),
     }
-    return base.render_lessons_page(request, "work/neighbours", context)
+    return views.render_lessons_page(request, "work/neighbours", context)

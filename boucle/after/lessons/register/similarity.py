@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
+from boucle.after.lessons import queries
 from boucle.after.lessons.models import Lesson
-from boucle.after.lessons.queries import lookups
 from boucle.commons.search.fulltext import related
 from boucle.foundation.core import text
 from boucle.foundation.territories import queries as territories_queries
@@ -50,7 +50,7 @@ def _list_candidates(lesson: Lesson, lesson_text: str) -> list[Lesson]:
     rows = related.list_related(
         lesson_text, _get_root_territory(lesson), "lesson", exclude=lesson.pk, limit=MAX_CANDIDATES
     )
-    return list(lookups.select_lessons().filter(pk__in=[row.id for row in rows]))
+    return list(queries.select_lessons().filter(pk__in=[row.id for row in rows]))
 
 
 def _get_root_territory(lesson: Lesson) -> Territory:

@@ -7,9 +7,9 @@ from itertools import pairwise
 from django.db.models import prefetch_related_objects
 from django.utils.translation import gettext as _
 
+from boucle.after.lessons import queries
 from boucle.after.lessons.engine.before_after import Bar, BeforeAfterChart
 from boucle.after.lessons.models import Change, Check, Decision, Lesson, Move, Recommendation, Testimony
-from boucle.after.lessons.queries import lookups
 from boucle.before.plans import queries as plans_queries
 from boucle.before.plans import rules as plans_rules
 from boucle.before.plans.notes import queries as notes_queries
@@ -66,16 +66,16 @@ class LessonTimeline:
 
 def build_timeline(lesson: Lesson, user: accounts_queries.AnyUser) -> LessonTimeline:
     """Load a lesson's history. Linked testimonies and lessons are limited to those that the user may see."""
-    condition = lookups.build_visibility_filter(user)
+    condition = queries.build_visibility_filter(user)
     sources = Contribution.objects.filter(links_in__source=lesson.pk, links_in__type=LinkType.LEARNT_FROM)
     derived = Contribution.objects.filter(links_out__target=lesson.pk, links_out__type=LinkType.LEARNT_FROM)
     return LessonTimeline(
-        testimonies=list(lookups.select_testimonies().filter(condition, pk__in=sources.values("pk")).order_by("pk")),
+        testimonies=list(queries.select_testimonies().filter(condition, pk__in=sources.values("pk")).order_by("pk")),
         earlier=list(
-            lookups.select_lessons().filter(condition, pk__in=sources.values("pk")).order_by("observed_on", "pk")
+            queries.select_lessons().filter(condition, pk__in=sources.values("pk")).order_by("observed_on", "pk")
         ),
         later=list(
-            lookups.select_lessons().filter(condition, pk__in=derived.values("pk")).order_by("observed_on", "pk")
+            queries.select_lessons().filter(condition, pk__in=derived.values("pk")).order_by("observed_on", "pk")
         ),
         recommendations=list(lesson.recommendations.select_related("by")),
         decisions=list(lesson.decisions.select_related("by")),

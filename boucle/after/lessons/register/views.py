@@ -7,14 +7,12 @@ from django.http import Http404, HttpRequest, HttpResponseBase
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from boucle.after.lessons import rules
+from boucle.after.lessons import queries, rules, views
 from boucle.after.lessons.engine import levels
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
-from boucle.after.lessons.queries import facts, lookups
 from boucle.after.lessons.register import similarity, timeline
 from boucle.after.lessons.testimonies import rules as testimonies_rules
-from boucle.after.lessons.views import base
 from boucle.before.plans.activation.rehearsals import list_rehearsals
 from boucle.before.plans.notes import rules as notes_rules
 from boucle.commons.opendata import exports as opendata_exports
@@ -40,9 +38,9 @@ def lesson_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     if export_format:
         search_filter, _errors = parser.parse_filter(request.GET, place, "lesson")
         return opendata_exports.export_response(request, search_filter, export_format)
-    stages = lookups.count_by_stage(place)
+    stages = queries.count_by_stage(place)
     show = request.GET.get("show", "")
-    lessons = lookups.list_public_lessons(place)
+    lessons = queries.list_public_lessons(place)
     shown = lessons.filter(stage__in=STAGE_FILTERS[show]) if show in STAGE_FILTERS else lessons
     context = {
         "place": place,
@@ -52,13 +50,13 @@ def lesson_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "lessons": Paginator(shown, PAGE_SIZE).get_page(request.GET.get("page")),
         "can_manage": rules.can_manage(place.pk, request.user),
     }
-    return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "list", context), place)
+    return page_cache.mark_public_if_anonymous(request, views.render_lessons_page(request, "list", context), place)
 
 
 @require_safe
 def lesson_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show a lesson with its full timeline, and the next step for its managers."""
-    lesson = base.get_readable_lesson(request, reference)
+    lesson = views.get_readable_lesson(request, reference)
     place = lesson.contribution.territory
     can_manage = rules.can_manage(place.pk, request.user)
     context = build_lesson_context(lesson, request.user)
@@ -66,7 +64,7 @@ def lesson_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     context["proposals"] = notes_rules.list_visible_proposals(lesson.contribution, request.user) if can_manage else []
     context["rehearsals"] = list_rehearsals([lesson.pk], request.user)
     context["can_link_event"] = can_manage and rules.can_open_event(lesson, request.user)
-    return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "lesson", context), place)
+    return page_cache.mark_public_if_anonymous(request, views.render_lessons_page(request, "lesson", context), place)
 
 
 def build_lesson_context(lesson: Lesson, user: accounts_queries.AnyUser) -> dict[str, Any]:
@@ -77,7 +75,7 @@ def build_lesson_context(lesson: Lesson, user: accounts_queries.AnyUser) -> dict
         "row": lesson.contribution,
         "timeline": lesson_timeline,
         "level": levels.get_debrief_level(lesson.novelty, lesson.severity),
-        "facts": facts.get_event_facts(lesson.event),
+        "facts": queries.get_event_facts(lesson.event),
         "check_charts": [(check, timeline.build_check_chart(check)) for check in lesson_timeline.checks],
         "days_open": (clock.today() - lesson.observed_on).days,
         "similar": similarity.list_similar_lessons(lesson),
@@ -100,7 +98,7 @@ def _get_next_step_route(lesson: Lesson) -> str:
 @require_safe
 def testimony_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show a published testimony. Lesson managers can also read unpublished testimonies."""
-    testimony = lookups.find_testimony(reference)
+    testimony = queries.find_testimony(reference)
     can_manage = testimony is not None and rules.can_read_original(testimony, request.user)
     if testimony is None or not (testimony.contribution.is_public or can_manage):
         raise Http404
@@ -112,8 +110,8 @@ def testimony_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         "can_manage": can_manage,
         "is_embargoed": testimonies_rules.is_embargoed(testimony),
         "lessons": [
-            lesson for lesson in lookups.list_lessons_from_testimony(testimony) if rules.can_see(lesson, request.user)
+            lesson for lesson in queries.list_lessons_from_testimony(testimony) if rules.can_see(lesson, request.user)
         ],
         "what": _("Witness observation"),
     }
-    return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "testimony", context), place)
+    return page_cache.mark_public_if_anonymous(request, views.render_lessons_page(request, "testimony", context), place)

@@ -5,8 +5,8 @@ from collections.abc import Collection
 
 from django.db.models import Q, QuerySet
 
+from boucle.after.lessons import queries
 from boucle.after.lessons.models import Lesson, Review
-from boucle.after.lessons.queries import lookups
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -39,7 +39,7 @@ def select_reviews() -> QuerySet[Review]:
 def group_lessons_by_review(review_ids: Collection[int], user: accounts_queries.AnyUser) -> dict[int, list[Lesson]]:
     lessons: dict[int, list[Lesson]] = defaultdict(list)
     for lesson in (
-        lookups.select_lessons().filter(lookups.build_visibility_filter(user), review__in=review_ids).order_by("pk")
+        queries.select_lessons().filter(queries.build_visibility_filter(user), review__in=review_ids).order_by("pk")
     ):
         lessons[lesson.review_id or 0].append(lesson)
     return lessons

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.after.lessons.enums import Degree, Loop
-from boucle.after.lessons.forms.fields import EventChoiceForm, build_event_field
+from boucle.after.lessons.forms import EventChoiceForm, build_event_field
 from boucle.after.lessons.models import Decision, Review
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import DateField, LineField, TextField, textarea

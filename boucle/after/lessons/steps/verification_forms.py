@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.after.lessons.enums import Method, Target
-from boucle.after.lessons.forms.fields import EventChoiceForm, build_event_field, validate_not_future
+from boucle.after.lessons.forms import EventChoiceForm, build_event_field, validate_not_future
 from boucle.foundation.core.fields import DateField, LineField, TextField, textarea
 from boucle.foundation.lifecycle.models import Contribution, Revision
 

@@ -3,9 +3,9 @@
 from django.db import transaction
 from django.urls import reverse
 
+from boucle.after.lessons import queries
 from boucle.after.lessons.enums import FINAL_STAGES, Stage
 from boucle.after.lessons.models import Lesson, Testimony
-from boucle.after.lessons.queries import lookups
 from boucle.foundation.core import tokens
 from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.models import Link
@@ -17,7 +17,7 @@ SIGNER = tokens.TokenSigner("boucle.testimony.became")
 
 def list_source_testimonies(lesson: Lesson) -> list[Testimony]:
     source_ids = Link.objects.filter(type=LinkType.LEARNT_FROM, source=lesson.pk).values("target")
-    testimonies = lookups.select_testimonies().filter(pk__in=source_ids).select_related("contribution__author")
+    testimonies = queries.select_testimonies().filter(pk__in=source_ids).select_related("contribution__author")
     return list(testimonies.exclude(contribution__state__in=[State.WITHDRAWN, State.REJECTED]).order_by("pk"))
 
 
@@ -32,7 +32,7 @@ def _build_signed_outcome_path(testimony: Testimony) -> str:
 def find_by_token(token: str) -> Testimony | None:
     if not (uid := SIGNER.unsign(token)):
         return None
-    return lookups.select_testimonies().filter(contribution__uid=uid, contribution__erased_at__isnull=True).first()
+    return queries.select_testimonies().filter(contribution__uid=uid, contribution__erased_at__isnull=True).first()
 
 
 @transaction.atomic

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.after.lessons.enums import Channel, Speaker
-from boucle.after.lessons.forms.fields import EventChoiceForm, build_event_field, validate_not_future
+from boucle.after.lessons.forms import EventChoiceForm, build_event_field, validate_not_future
 from boucle.after.lessons.models import Testimony
 from boucle.foundation.core.fields import DateField, EmailField, LineField, TextField, textarea
 from boucle.foundation.core.form_keys import FormKeyField

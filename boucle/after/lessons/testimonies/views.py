@@ -9,11 +9,11 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from boucle.after.lessons import queries as lessons_queries
+from boucle.after.lessons import views
 from boucle.after.lessons.models import Testimony
-from boucle.after.lessons.queries import lookups
 from boucle.after.lessons.testimonies import actions, emails
 from boucle.after.lessons.testimonies.forms import CorrectTestimonyForm, SubmitTestimonyForm
-from boucle.after.lessons.views import base
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.guard import rules as guard_rules
@@ -47,7 +47,7 @@ class TestimonyPages(ContributionPages):
     invalid_link_status = 404
 
     def find(self, request: HttpRequest, secret: str) -> Testimony | None:
-        testimony = lookups.find_contribution_testimony(queries.find_by_secret(secret))
+        testimony = lessons_queries.find_contribution_testimony(queries.find_by_secret(secret))
         if testimony is not None:
             layout.set_page_territory(request, testimony.contribution.territory)
         return testimony
@@ -78,12 +78,12 @@ PAGES = TestimonyPages()
 
 def _build_follow_context(testimony: Testimony) -> dict[str, Any]:
     public_lessons = [
-        lesson for lesson in lookups.list_lessons_from_testimony(testimony) if lesson.contribution.is_public
+        lesson for lesson in lessons_queries.list_lessons_from_testimony(testimony) if lesson.contribution.is_public
     ]
     return {
         "testimony": testimony,
         "lessons": public_lessons,
-        "rejections": lookups.list_unpublished_rejections(testimony),
+        "rejections": lessons_queries.list_unpublished_rejections(testimony),
     }
 
 
@@ -96,7 +96,7 @@ def testimony_outcome(request: HttpRequest, token: str) -> HttpResponseBase:
         return PAGES.render_invalid_link(request)
     layout.set_page_territory(request, testimony.contribution.territory)
     context = {**_build_follow_context(testimony), "row": testimony.contribution}
-    return page_cache.mark_private(base.render_lessons_page(request, "contribution/outcome", context))
+    return page_cache.mark_private(views.render_lessons_page(request, "contribution/outcome", context))
 
 
 @never_cache
@@ -105,7 +105,7 @@ def create_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Submit a testimony. `?event=` preselects the event."""
     place = layout.enter_territory(request, slug)
     visitor = guard_rules.get_visitor(request)
-    events = lookups.list_events(place)
+    events = lessons_queries.list_events(place)
     initial = {
         "event": next((situation.pk for situation in events if situation.slug == request.GET.get("event")), None)
     }

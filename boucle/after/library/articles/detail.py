@@ -10,12 +10,12 @@ from django.urls import reverse
 from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext_lazy
 
+from boucle.after.library import queries
 from boucle.after.library.articles import images as articles_images
 from boucle.after.library.engine import citations
 from boucle.after.library.enums import ArticleType, LinkState
 from boucle.after.library.models import Article, Check
-from boucle.after.library.queries import fields, lookups, speakers
-from boucle.after.library.queries.speakers import Speaker
+from boucle.after.library.queries import Speaker
 from boucle.after.library.references.items import build_item
 from boucle.commons.search.fulltext import related
 from boucle.commons.search.lists import projection
@@ -86,7 +86,7 @@ def build_article_detail(article: Article) -> ArticleDetail:
     images = articles_images.index_images_by_name(stored)
     descriptions = {image.name: image.image.description for image in stored}
     item = build_item(article)
-    people = speakers.list_speakers(article)
+    people = queries.list_speakers(article)
     return ArticleDetail(
         text=_render_text(_fill_alt_text(article.contribution.text, descriptions), images, "texte"),
         redo=_render_text(_fill_alt_text(article.redo, descriptions), images, "refaire"),
@@ -119,7 +119,7 @@ def _list_related(article: Article) -> list[projection.ListRow]:
 
 def _list_article_themes(article: Article) -> list[tuple[str, str]]:
     main_theme = article.contribution.theme
-    return [*([(main_theme.slug, main_theme.name)] if main_theme else []), *fields.list_themes(article.themes)]
+    return [*([(main_theme.slug, main_theme.name)] if main_theme else []), *queries.list_themes(article.themes)]
 
 
 def _fill_alt_text(text: str, descriptions: dict[str, str]) -> str:
@@ -174,5 +174,5 @@ def _build_linked_contribution(contribution: Contribution) -> LinkedContribution
 
 
 def list_session_references(session: Article) -> list[Article]:
-    articles = lookups.select_public_articles().filter(session=session, type=ArticleType.REFERENCE)
+    articles = queries.select_public_articles().filter(session=session, type=ArticleType.REFERENCE)
     return list(articles.order_by("position", "pk"))

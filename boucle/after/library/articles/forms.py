@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from boucle.after.library.engine import items, names
 from boucle.after.library.enums import OPEN_LICENCE_CHOICES, ArticleType, Licence
-from boucle.after.library.models.article import DEFAULT_REVIEW_MONTHS, MAX_REVIEW_MONTHS
+from boucle.after.library.models import DEFAULT_REVIEW_MONTHS, MAX_REVIEW_MONTHS
 from boucle.foundation.core import images, text
 from boucle.foundation.core.fields import (
     DateField,

@@ -6,9 +6,9 @@ from typing import Any
 
 from django.urls import reverse
 
+from boucle.after.library import queries
 from boucle.after.library.engine.booklet import Booklet, Figure
 from boucle.after.library.models import Article, Picture
-from boucle.after.library.queries import fields
 from boucle.foundation.core import images
 from boucle.foundation.documents.engine import Image
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -48,7 +48,7 @@ def list_unreferenced_images(article: Article, named_images: Sequence[NamedImage
 
 def build_image_panel(contribution: Contribution) -> Panel | None:
     pending_revision = lifecycle_queries.get_pending_revision(contribution)
-    article = fields.get_article(contribution)
+    article = queries.get_article(contribution)
     keys: Any = article.pictures if article else []
     if pending_revision:
         keys = pending_revision.content.get("pictures", [])

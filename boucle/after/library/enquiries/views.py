@@ -7,11 +7,10 @@ from django.shortcuts import get_object_or_404
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
+from boucle.after.library import queries, views
 from boucle.after.library.enquiries import actions, forms
 from boucle.after.library.models import Enquiry
-from boucle.after.library.queries import speakers
 from boucle.after.library.sessions.queries import list_contacts
-from boucle.after.library.views import base
 from boucle.foundation.accounts.rules import check_coordinate
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.actors.queries.requests import build_agreement_path
@@ -25,7 +24,7 @@ from boucle.together.directory.views.base import record_submission
 @require_http_methods(["GET", "HEAD", "POST"])
 def take_up(request: HttpRequest, reference: str) -> HttpResponse:
     """Ask to be introduced to the author of a lead or fieldwork, with or without a profile."""
-    article = base.get_readable_article(request, reference)
+    article = views.get_readable_article(request, reference)
     if not article.can_be_taken_up:
         raise Http404
     visitor, posted = record_submission(request)
@@ -68,7 +67,7 @@ def answer_enquiry(request: MemberRequest, number: int) -> HttpResponse:
         template="library/sessions/enquiry.html",
         enquiry=enquiry,
         row=row,
-        authors=[each.name for each in speakers.list_speakers(enquiry.article)],
-        session_speakers=speakers.list_speakers(enquiry.article.session) if enquiry.article.session else [],
+        authors=[each.name for each in queries.list_speakers(enquiry.article)],
+        session_speakers=queries.list_speakers(enquiry.article.session) if enquiry.article.session else [],
         agreement=build_agreement_path(row.territory, about=row),
     )

@@ -12,13 +12,13 @@ from django.db.models import Case, Count, Q, QuerySet, When
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.after.library import queries
 from boucle.after.library.articles import images
 from boucle.after.library.engine import booklet
 from boucle.after.library.engine.booklet import Booklet, Chapter
 from boucle.after.library.enums import ArticleType, Licence, NotebookPreset
 from boucle.after.library.models import Article, Entry, Notebook
 from boucle.after.library.publications import booklets
-from boucle.after.library.queries import lookups
 from boucle.foundation.core import formatting
 from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -127,7 +127,7 @@ def build_notebook_booklet(notebook: Notebook, age: str = "") -> Booklet:
     notebook_chapters = list_chapters(notebook, age)
     articles = {
         article.pk: article
-        for article in lookups.select_public_articles().filter(
+        for article in queries.select_public_articles().filter(
             Q(pk__in=[entry.entry.contribution_id for part in notebook_chapters for entry in part.entries])
         )
     }
@@ -168,7 +168,7 @@ def _format_licence(contribution: Contribution) -> str:
 def _group_pieces_by_session(articles: Iterable[Article]) -> dict[int, list[Article]]:
     pieces: dict[int, list[Article]] = {article.pk: [] for article in articles if article.type == ArticleType.SESSION}
     for piece in (
-        lookups.select_public_articles().filter(session__in=pieces).order_by("position", "pk") if pieces else ()
+        queries.select_public_articles().filter(session__in=pieces).order_by("position", "pk") if pieces else ()
     ):
         pieces[piece.session_id or 0].append(piece)
     return pieces

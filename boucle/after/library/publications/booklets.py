@@ -8,12 +8,12 @@ from collections.abc import Iterable, Sequence
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from boucle.after.library import queries
 from boucle.after.library.articles import detail, images
 from boucle.after.library.engine import booklet
 from boucle.after.library.engine.booklet import Booklet, Chapter, Figure
 from boucle.after.library.enums import ArticleType, Licence
 from boucle.after.library.models import Article
-from boucle.after.library.queries import lookups
 from boucle.foundation.core import formatting
 from boucle.foundation.documents.engine import escape_markdown
 
@@ -23,7 +23,7 @@ TYPE_ORDER = (ArticleType.LEAD, ArticleType.FIELDWORK, ArticleType.REFERENCE)
 
 
 def build_session_booklet(article: Article) -> Booklet:
-    children = list(lookups.select_public_articles().filter(session=article).order_by("position", "pk"))
+    children = list(queries.select_public_articles().filter(session=article).order_by("position", "pk"))
     sessions = [each for each in children if each.type == ArticleType.SESSION]
     if not sessions:
         figures = images.get_figures_by_article([article, *children])
@@ -32,7 +32,7 @@ def build_session_booklet(article: Article) -> Booklet:
             [_build_introduction(article, figures), *_build_chapters(_group_pieces(children), figures)],
             figures,
         )
-    pieces = list(lookups.select_public_articles().filter(session__in=sessions).order_by("position", "pk"))
+    pieces = list(queries.select_public_articles().filter(session__in=sessions).order_by("position", "pk"))
     by_session: dict[int, list[Article]] = {session.pk: [] for session in sessions}
     for piece in pieces:
         by_session[piece.session_id or 0].append(piece)

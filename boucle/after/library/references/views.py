@@ -9,14 +9,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
+from boucle.after.library import queries, views
 from boucle.after.library.articles import detail
 from boucle.after.library.engine import formats, items
-from boucle.after.library.forms.files import TextFileForm
+from boucle.after.library.forms import TextFileForm
 from boucle.after.library.models import Article
-from boucle.after.library.queries import lookups
 from boucle.after.library.references import actions
 from boucle.after.library.references import items as references_items
-from boucle.after.library.views import base
 from boucle.commons.search.lists import pagination, parser
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
@@ -64,7 +63,7 @@ MAX_EXPORTED_REFERENCES = 1000
 @require_safe
 def download_citation(request: HttpRequest, reference: str, name: str) -> HttpResponseBase:
     """Download an article's citation. For a session, the file also has the references cited in that session."""
-    article = base.get_readable_article(request, reference)
+    article = views.get_readable_article(request, reference)
     articles = [article, *detail.list_session_references(article)]
     return layout.cache_if_anonymous(
         request, _build_references_response(articles, name, article.contribution.reference)
@@ -77,7 +76,7 @@ def download_citations(request: HttpRequest, slug: str, name: str) -> HttpRespon
     place = layout.enter_group(request, slug)
     search_filter, _errors = parser.parse_filter(request.GET, place, "sheet")
     ids = [row.id for row in pagination.iter_all_rows(search_filter)][:MAX_EXPORTED_REFERENCES]
-    by_id = {article.pk: article for article in lookups.select_public_articles().filter(pk__in=ids)}
+    by_id = {article.pk: article for article in queries.select_public_articles().filter(pk__in=ids)}
     return page_cache.mark_public(
         _build_references_response([by_id[each] for each in ids if each in by_id], name, place.slug), place
     )

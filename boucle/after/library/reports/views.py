@@ -11,10 +11,9 @@ from django.utils.translation import gettext_lazy
 
 from boucle.after.library.engine import report_articles
 from boucle.after.library.enums import ArticleType, Licence
-from boucle.after.library.forms.files import TextFileForm
+from boucle.after.library.forms import TextFileForm
 from boucle.after.library.models import Draft
-from boucle.after.library.reports import queries
-from boucle.after.library.reports.actions import drafts, publish
+from boucle.after.library.reports import actions, queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import form_pages, text
@@ -134,7 +133,7 @@ def import_report(request: MemberRequest, slug: str) -> HttpResponseBase:
     return form_pages.form_page(
         request,
         ReportForm,
-        save=lambda data: drafts.create_draft(
+        save=lambda data: actions.create_draft(
             territory=place, user=request.user, words=data["text"], form_key=data["key"]
         ),
         next_url=lambda draft: reverse("library:draft", args=[draft.key]),
@@ -167,9 +166,9 @@ def review_draft(request: MemberRequest, key: str) -> HttpResponseBase:
     publishes = "publish" in request.POST
 
     def save(data: dict[str, Any]) -> None:
-        drafts.correct_draft(draft=draft, user=request.user, **form.get_corrections())
+        actions.correct_draft(draft=draft, user=request.user, **form.get_corrections())
         if publishes:
-            publish.queue_draft(draft=draft, user=request.user)
+            actions.queue_draft(draft=draft, user=request.user)
 
     def get_context() -> dict[str, Any]:
         draft.refresh_from_db()
@@ -177,7 +176,7 @@ def review_draft(request: MemberRequest, key: str) -> HttpResponseBase:
             **_build_draft_context(draft),
             "counts": queries.count_draft_contents(draft),
             "warnings": queries.list_warnings(draft),
-            "remaining": report_articles.list_remaining_names(draft.found, publish.plan_draft(draft).articles),
+            "remaining": report_articles.list_remaining_names(draft.found, actions.plan_draft(draft).articles),
         }
 
     return form_pages.form_page(
@@ -211,6 +210,6 @@ def discard_draft(request: MemberRequest, key: str) -> HttpResponseBase:
     """Delete a draft; articles already published stay."""
     draft = get_draft_or_404(request, key)
     message = _("The draft has been deleted, with the names it contained.")
-    if form_pages.run_with_message(request, message, lambda: drafts.discard_draft(draft=draft, user=request.user)):
+    if form_pages.run_with_message(request, message, lambda: actions.discard_draft(draft=draft, user=request.user)):
         return redirect("library:list", draft.territory.slug)
     return redirect("library:draft", draft.key)

@@ -13,10 +13,10 @@ from uuid import UUID
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.after.library.actions import profiles
+from boucle.after.library import actions
 from boucle.after.library.engine import report_people, report_pieces
 from boucle.after.library.models import Article, Draft
-from boucle.after.library.reports.actions import drafts
+from boucle.after.library.reports import actions as reports_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.actors.models import Actor
@@ -109,18 +109,18 @@ def link_profiles(
     revised = lifecycle_actions.revise(contribution=session.contribution, content={"speakers": speakers}, by=by)
     if revised.has_waiting_revision:
         lifecycle_actions.publish(contribution=revised, by=by)
-    profiles.set_organiser(revised, _get_reference(organiser))
+    actions.set_organiser(revised, _get_reference(organiser))
 
 
 @contextmanager
 def _edit(draft: Draft, user: User) -> Iterator[tuple[Draft, Row]]:
     """Change the draft under its lock, since several people may take notes at once."""
     with transaction.atomic():
-        locked = drafts.lock_draft(draft, user)
+        locked = reports_actions.lock_draft(draft, user)
         session = locked.found["sessions"][0]
         yield locked, session
         locked.total = 1 + len(session["pieces"])
-        locked.keep_until = max(clock.today(), date.fromisoformat(session["date"])) + drafts.RETENTION
+        locked.keep_until = max(clock.today(), date.fromisoformat(session["date"])) + reports_actions.RETENTION
         locked.save(update_fields=["title", "found", "total", "keep_until"])
 
 

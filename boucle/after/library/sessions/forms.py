@@ -7,13 +7,13 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from boucle.after.library import queries
 from boucle.after.library.enums import Licence
 from boucle.after.library.models import Article
-from boucle.after.library.queries import speakers
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateField, LineField, TextField, textarea
 from boucle.foundation.core.form_keys import FormKeyField
-from boucle.together.directory.forms.fields import ProfileField
+from boucle.together.directory.forms import ProfileField
 
 MAX_NOTICE = timedelta(days=2 * 365)
 NOTE_TYPES = (
@@ -72,12 +72,10 @@ class NoteForm(forms.Form):
 class ProfilesForm(forms.Form):
     def __init__(self, *args: Any, session: Article, **options: Any) -> None:
         super().__init__(*args, **options)
-        for position, speaker in enumerate(speakers.list_speakers(session)):
+        for position, speaker in enumerate(queries.list_speakers(session)):
             if speaker.name:
                 self.fields[f"speaker_{position}"] = ProfileField(label=speaker.name, initial=speaker.profile)
-        self.fields["organiser"] = ProfileField(
-            label=_("Organiser’s profile"), initial=speakers.find_organiser(session)
-        )
+        self.fields["organiser"] = ProfileField(label=_("Organiser’s profile"), initial=queries.find_organiser(session))
 
     def clean(self) -> dict[str, Any]:
         data = dict(self.cleaned_data)

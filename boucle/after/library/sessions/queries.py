@@ -7,9 +7,9 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.after.library import queries
 from boucle.after.library.enums import ArticleType, DraftStage
 from boucle.after.library.models import Article, Draft
-from boucle.after.library.queries import lookups, speakers
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.actors.queries import lookups as actors_lookups
 from boucle.foundation.actors.queries import suggestions
@@ -30,7 +30,7 @@ def list_live_sessions(place: Territory) -> list[tuple[Draft, date]]:
 
 def select_published_sessions(place: Territory) -> QuerySet[Article]:
     """Leave out whole reports, which only gather sessions."""
-    here = lookups.select_public_articles().filter(match_within([place.pk], "contribution__territory"))
+    here = queries.select_public_articles().filter(match_within([place.pk], "contribution__territory"))
     return here.filter(type=ArticleType.SESSION).exclude(parts__type=ArticleType.SESSION).order_by("-held_on", "pk")
 
 
@@ -58,11 +58,11 @@ def list_contacts(article: Article) -> list[tuple[Actor, str]]:
     """Return who can be reached about a lead or fieldwork, and why, the closest to it first."""
     row = article.contribution
     session = article.session
-    found = [(each.profile, _("Proposed it")) for each in speakers.list_speakers(article)]
+    found = [(each.profile, _("Proposed it")) for each in queries.list_speakers(article)]
     if session is not None and session.contribution.is_public:
-        found += [(each.profile, _("Spoke in the session")) for each in speakers.list_speakers(session)]
-        organiser = speakers.find_organiser(session) or (
-            speakers.find_organiser(session.session) if session.session else None
+        found += [(each.profile, _("Spoke in the session")) for each in queries.list_speakers(session)]
+        organiser = queries.find_organiser(session) or (
+            queries.find_organiser(session.session) if session.session else None
         )
         found.append((organiser, _("Organised the session")))
     found += [

@@ -10,14 +10,14 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.after.library import views
 from boucle.after.library.engine import report_articles
 from boucle.after.library.enquiries.queries import select_enquiries
 from boucle.after.library.enums import ArticleType, DraftStage
 from boucle.after.library.models import Draft
-from boucle.after.library.reports.actions import drafts, publish
+from boucle.after.library.reports import actions as reports_actions
 from boucle.after.library.reports.views import get_draft_or_404
 from boucle.after.library.sessions import actions, forms, queries
-from boucle.after.library.views import base
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.actors.models import Actor
@@ -139,7 +139,7 @@ def publish_session(request: MemberRequest, key: str) -> HttpResponse:
         request,
         draft,
         Form,
-        publish.queue_draft,
+        reports_actions.queue_draft,
         template="library/sessions/publish.html",
         title=_("Review and publish"),
         lede=_("Only speakers’ names are masked, and not in resources: check for other names."),
@@ -156,7 +156,7 @@ def delete_session(request: MemberRequest, key: str) -> HttpResponse:
         request,
         draft,
         Form,
-        drafts.discard_draft,
+        reports_actions.discard_draft,
         next_url=reverse("library:sessions", args=[draft.territory.slug]),
         success=_("The draft has been deleted, with the names it contained."),
         title=draft.title,
@@ -169,7 +169,7 @@ def delete_session(request: MemberRequest, key: str) -> HttpResponse:
 @member_view("GET", "POST")
 def link_profiles(request: MemberRequest, reference: str) -> HttpResponse:
     """Link a published session's named speakers and organiser to their profiles in the directory."""
-    session = base.get_readable_article(request, reference)
+    session = views.get_readable_article(request, reference)
     accounts_rules.check_coordinate(request.user, session.contribution.territory_id)
     if session.type != ArticleType.SESSION:
         raise Http404
@@ -206,7 +206,7 @@ def _build_context(draft: Draft) -> dict[str, Any]:
 
 
 def _build_review(draft: Draft) -> dict[str, Any]:
-    planned = publish.plan_draft(draft).sessions[0]
+    planned = reports_actions.plan_draft(draft).sessions[0]
     return {"planned": planned, "remaining": report_articles.list_remaining_names(draft.found, planned.articles)}
 
 

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.after.recovery.actions import costs, files, households, notices, survey
-from boucle.after.recovery.engine.regimes import parse_delay
+from boucle.after.recovery.engine import parse_delay
 from boucle.after.recovery.models import Recognition, Recovery
 from boucle.after.recovery.queries import deadlines
 from boucle.after.recovery.queries import files as files_queries

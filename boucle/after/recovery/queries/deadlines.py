@@ -8,7 +8,7 @@ from django.db.models import Min
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
-from boucle.after.recovery.engine.regimes import Regime, Rule, load_regimes
+from boucle.after.recovery.engine import Regime, Rule, load_regimes
 from boucle.after.recovery.enums import Decision
 from boucle.after.recovery.models import Correction, Recognition, Recovery, VictimFile
 from boucle.during.crisis.enums import ZoneKind

@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.after.recovery import exports
 from boucle.after.recovery.actions import costs
-from boucle.after.recovery.forms.town import CostForm
+from boucle.after.recovery.forms import CostForm
 from boucle.after.recovery.models import Receipt
 from boucle.after.recovery.queries import recoveries
 from boucle.after.recovery.views import lookups, uploads

@@ -14,7 +14,7 @@ from django.utils.translation import pgettext_lazy
 from boucle.after.recovery import exports, rules
 from boucle.after.recovery.actions import declarations, households, merges
 from boucle.after.recovery.actions import files as actions
-from boucle.after.recovery.forms.files import CloseForm, DeskForm, FileForm, FollowUpForm, IdentityForm
+from boucle.after.recovery.forms import CloseForm, DeskForm, FileForm, FollowUpForm, IdentityForm
 from boucle.after.recovery.models import Note, Photo, Recovery, VictimFile
 from boucle.after.recovery.queries import deadlines, recoveries
 from boucle.after.recovery.queries import files as queries

@@ -9,10 +9,9 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.after.recovery import exports
+from boucle.after.recovery import exports, forms
 from boucle.after.recovery.actions import notices
 from boucle.after.recovery.actions import recoveries as actions
-from boucle.after.recovery.forms import town as forms
 from boucle.after.recovery.models import Recovery
 from boucle.after.recovery.queries import deadlines, files, recoveries
 from boucle.after.recovery.views import lookups

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import declarations
-from boucle.after.recovery.forms.files import DeclarationForm, NewsForm
+from boucle.after.recovery.forms import DeclarationForm, NewsForm
 from boucle.after.recovery.models import Recovery, VictimFile
 from boucle.after.recovery.queries import deadlines, recoveries
 from boucle.after.recovery.views import uploads

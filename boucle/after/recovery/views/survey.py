@@ -10,12 +10,12 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST
 
 from boucle.after.recovery.actions import survey
-from boucle.after.recovery.forms.town import MarkForm, PlacesForm, TeamForm
+from boucle.after.recovery.forms import MarkForm, PlacesForm, TeamForm
 from boucle.after.recovery.models import Visit
 from boucle.after.recovery.queries import recoveries
 from boucle.after.recovery.views import lookups
 from boucle.during.crisis.teams.queries import select_teams
-from boucle.during.crisis.teams.views.joining import find_linked_team, render_closed
+from boucle.during.crisis.teams.views import find_linked_team, render_closed
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import params
 from boucle.foundation.core.form_pages import form_page

@@ -9,14 +9,13 @@ from uuid import UUID
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.before.dominos import rules
+from boucle.before.dominos import queries, rules
 from boucle.before.dominos.enums import Confidence
 from boucle.before.dominos.inventory.actions import bump_revision, record_provenance, validate_row
 from boucle.before.dominos.models import Challenge, Dependency, Service
 from boucle.before.dominos.models.challenge import Resolution
 from boucle.before.dominos.models.provenance import SERVICE_FIGURES, Figure
-from boucle.before.dominos.queries import figures
-from boucle.before.dominos.queries.figures import FigureSource
+from boucle.before.dominos.queries import FigureSource
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
@@ -61,7 +60,7 @@ def submit_challenge(
         "service": service.code,
         "supplier": supplier.code if supplier else "",
         "figure": figure,
-        "former": figures.serialize_figures(row)[figure],
+        "former": queries.serialize_figures(row)[figure],
         "value": value,
         "source": fit(Challenge, "source", core_text.clean_line(source)),
     }
@@ -120,8 +119,8 @@ def _change_figure(challenge: Challenge, value: str, user: User) -> None:
         raise NotAllowedError(_("This dependency no longer exists: there is no figure to change."))
     if not value:
         raise NotAllowedError(_("Enter the new value."))
-    previous = figures.serialize_figures(row)
-    for name, number in figures.parse_figure(challenge.figure, value).items():
+    previous = queries.serialize_figures(row)
+    for name, number in queries.parse_figure(challenge.figure, value).items():
         setattr(row, name, number)
     row.by_rule = ""
     validate_row(row)

@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from boucle.before.dominos import queries
 from boucle.before.dominos.challenges import actions
 from boucle.before.dominos.inventory import access
 from boucle.before.dominos.inventory import queries as inventory_queries
@@ -19,7 +20,6 @@ from boucle.before.dominos.inventory.forms import HoursField, PercentField
 from boucle.before.dominos.models import Challenge, Dependency, Service
 from boucle.before.dominos.models.challenge import Resolution
 from boucle.before.dominos.models.provenance import SERVICE_FIGURES, Figure
-from boucle.before.dominos.queries import figures
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.core.shortcuts import or_404
@@ -124,7 +124,7 @@ def create_challenge(request: HttpRequest, slug: str, code: str) -> HttpResponse
     row, figure = _get_figure_or_404(request, service)
     visitor = guard_rules.get_visitor(request)
     form = ChallengeForm(form_pages.get_post_data(request), figure=figure, visitor=visitor)
-    shown = next(each for each in figures.list_figures(row, row.provenances.order_by("pk")) if each.figure == figure)
+    shown = next(each for each in queries.list_figures(row, row.provenances.order_by("pk")) if each.figure == figure)
     context = {"inventory": inventory, "service": service, "row": row, "form": form, "sourced": shown}
     if request.method == "POST":
         guard_actions.record_submission(network=visitor.network)
@@ -215,8 +215,8 @@ def _build_challenge_context(challenge: Challenge) -> dict[str, Any]:
         "inventory": challenge.service.inventory,
         "service": challenge.service,
         "is_public": _is_figure_public(challenge),
-        "former": figures.format_figure(challenge.figure, challenge.former),
-        "value": figures.format_figure(challenge.figure, challenge.value),
+        "former": queries.format_figure(challenge.figure, challenge.former),
+        "value": queries.format_figure(challenge.figure, challenge.value),
     }
 
 

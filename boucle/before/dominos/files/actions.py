@@ -7,12 +7,11 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Model, Q, QuerySet
 
-from boucle.before.dominos import rules
+from boucle.before.dominos import queries, rules
 from boucle.before.dominos.files.parsed_rows import ParsedFiles
 from boucle.before.dominos.inventory.actions import bump_revision, check_gates, delete_service, record_provenance
 from boucle.before.dominos.models import Cut, Dependency, Inventory, Part, Service
-from boucle.before.dominos.queries import figures
-from boucle.before.dominos.queries.figures import FigureSource
+from boucle.before.dominos.queries import FigureSource
 from boucle.before.dominos.schedules.actions import create_schedule
 from boucle.commons.imports import actions as imports_actions
 from boucle.foundation.accounts.models import User
@@ -113,7 +112,7 @@ def _import_dependencies(inventory: Inventory, parsed: ParsedFiles, user: User, 
         if former is None:
             new.append((dependency, new_dependency.source))
         elif any(getattr(former, name) != getattr(dependency, name) for name in DEPENDENCY_FIELDS):
-            changed.append((former, new_dependency.source, figures.serialize_figures(former)))
+            changed.append((former, new_dependency.source, queries.serialize_figures(former)))
             for name in DEPENDENCY_FIELDS:
                 setattr(former, name, getattr(dependency, name))
     imports_actions.confirm(Dependency, confirmed)

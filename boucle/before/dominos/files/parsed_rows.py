@@ -13,7 +13,7 @@ from boucle.before.dominos.enums import Confidence
 from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Dependency, Inventory, Provenance, Service
 from boucle.before.dominos.models.provenance import DEPENDENCY_FIGURES
-from boucle.before.dominos.queries.figures import FigureSource
+from boucle.before.dominos.queries import FigureSource
 from boucle.foundation.core import errors
 from boucle.foundation.core.columns import fit
 from boucle.foundation.files.cells import dates

@@ -5,6 +5,7 @@ from typing import Any, BinaryIO
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from boucle.before.dominos import queries
 from boucle.before.dominos.engine import cells, reading, table_reader
 from boucle.before.dominos.engine.model import Services
 from boucle.before.dominos.engine.table_reader import Problem
@@ -18,7 +19,6 @@ from boucle.before.dominos.files.parsed_rows import (
 )
 from boucle.before.dominos.models import Inventory, Service
 from boucle.before.dominos.models.provenance import SERVICE_FIGURES
-from boucle.before.dominos.queries import figures
 from boucle.commons.imports import columns as vocabulary
 from boucle.foundation.core import errors, text, tiles
 from boucle.foundation.files.cells import numbers, scalars
@@ -163,7 +163,7 @@ def _parse_service_row(
 ) -> None:
     code = arrays.ids[row][: MAX_LENGTHS["id"]]
     service = services_by_code.get(code)
-    former, before = (figures.serialize_figures(service), _get_comparable_values(service)) if service else (None, None)
+    former, before = (queries.serialize_figures(service), _get_comparable_values(service)) if service else (None, None)
     fields = _parse_service_fields(arrays, row, cell, places)
     if (kind := _get_label(arrays, "kind", row)) and kind not in Kind.values:
         file_contents.problems.append(("services", _replace_unknown_kind(kind, fields, cell, line)))
@@ -271,7 +271,7 @@ def _locate_service(service: Service, territory: Territory, cell: dict[str, str]
 
 def _get_comparable_values(service: Service) -> tuple[Any, ...]:
     return (
-        *figures.serialize_figures(service).values(), service.name, service.kind, service.network, service.place_id,
+        *queries.serialize_figures(service).values(), service.name, service.kind, service.network, service.place_id,
         service.lat, service.lon, service.vulnerability, service.tranche, service.is_vital, service.is_open,
     )  # fmt: skip
 

@@ -10,13 +10,12 @@ from django.db import transaction
 from django.db.models import F
 from django.utils.translation import gettext as _
 
-from boucle.before.dominos import rules
+from boucle.before.dominos import queries, rules
 from boucle.before.dominos.enums import Confidence, Gate
 from boucle.before.dominos.inventory.library import Addition, list_rules, preview_rules
 from boucle.before.dominos.models import Challenge, Dependency, Inventory, PowerCut, Provenance, Service
 from boucle.before.dominos.models.provenance import Figure
-from boucle.before.dominos.queries import figures
-from boucle.before.dominos.queries.figures import FigureSource
+from boucle.before.dominos.queries import FigureSource
 from boucle.commons.search.indexing.actions import update
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
@@ -121,7 +120,7 @@ def save_service(
     rules.check_manage(inventory, user)
     code = fit(Service, "code", text.clean_line(code))
     service = Service.objects.filter(inventory=inventory, code=code).first() or Service(inventory=inventory, code=code)
-    previous = None if service._state.adding else figures.serialize_figures(service)
+    previous = None if service._state.adding else queries.serialize_figures(service)
     for name in SERVICE_FIELDS:
         if name in fields:
             setattr(service, name, fields[name])
@@ -169,7 +168,7 @@ def _save_dependency(
         raise NotAllowedError(_("A service cannot depend on itself."))
     dependency = Dependency.objects.filter(service=service, supplier=supplier, group=fields["group"]).first()
     dependency = dependency or Dependency(service=service, supplier=supplier)
-    previous = None if dependency._state.adding else figures.serialize_figures(dependency)
+    previous = None if dependency._state.adding else queries.serialize_figures(dependency)
     for name in DEPENDENCY_FIELDS:
         if name in fields:
             setattr(dependency, name, fields[name])
@@ -230,7 +229,7 @@ def record_provenance(
             written_at=clock.now(),
             written_by=user,
         )
-        for figure, value in figures.serialize_figures(row).items()
+        for figure, value in queries.serialize_figures(row).items()
         if previous is None or previous[figure] != value
     )
 
@@ -274,7 +273,7 @@ def apply_rules(*, inventory: Inventory, user: User, codes: Collection[str]) -> 
 def _save_addition(addition: Addition, user: User) -> None:
     rule = addition.rule
     dependency = addition.former or Dependency(service=addition.service, supplier=addition.supplier)
-    previous = figures.serialize_figures(dependency) if addition.former else None
+    previous = queries.serialize_figures(dependency) if addition.former else None
     for name in ("low", "likely", "high", "failure", "refill"):
         setattr(dependency, name, getattr(rule, name))
     dependency.by_rule = rule.code

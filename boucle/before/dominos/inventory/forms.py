@@ -12,7 +12,7 @@ from boucle.before.dominos.engine import cells
 from boucle.before.dominos.enums import HOME_KINDS, VITAL_KINDS, Confidence, Gate, Kind, Vulnerability
 from boucle.before.dominos.inventory import library
 from boucle.before.dominos.models import Dependency, Inventory, Service
-from boucle.before.dominos.queries.figures import FigureSource
+from boucle.before.dominos.queries import FigureSource
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.core.form_keys import FormKeyField

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions
 from boucle.before.plans.attachments import actions as attachments_actions
-from boucle.before.plans.entries.actions import listing
+from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.importing.engine import markdown, outline, personal_data, tables
 from boucle.before.plans.importing.engine.outline import MAX_TITLE_LENGTH, Chapter
@@ -76,7 +76,7 @@ def import_plan(
             above.append(builder.add_card(replace(chapter, blocks=draft.rest), card_fields[chapter], parent))
         else:
             above.append(builder.add_chapter(chapter, parent))
-    listing.complete_lists(plan=plan, user=user)
+    entries_actions.complete_lists(plan=plan, user=user)
     return builder.result
 
 

@@ -13,8 +13,7 @@ from django.views.decorators.http import require_safe
 from boucle.before.plans import queries, rules, views
 from boucle.before.plans.activation import queries as activation_queries
 from boucle.before.plans.enums import ADOPTIONS, MilestoneType
-from boucle.before.plans.law import charts, checklists, coverage, deadlines, regimes
-from boucle.before.plans.law.actions import adoption
+from boucle.before.plans.law import actions, charts, checklists, coverage, deadlines, regimes
 from boucle.before.plans.law.engine import Verdict
 from boucle.before.plans.law.forms import ChecklistForm, DutyForm, MilestoneForm, PointsForm
 from boucle.before.plans.models import Plan, Section
@@ -112,7 +111,7 @@ def choose_checklists(request: MemberRequest, slug: str) -> HttpResponseBase:
 
     def adopt(data: dict[str, Any]) -> str:
         code, since = data["chosen"]
-        adoption.adopt_checklist(plan=plan, user=user, code=code, version=since)
+        actions.adopt_checklist(plan=plan, user=user, code=code, version=since)
         return str(code)
 
     return form_pages.form_page(
@@ -147,7 +146,7 @@ def compare_checklist_version(request: MemberRequest, slug: str, code: str, sinc
         form_pages.run_with_message(
             request,
             message,
-            lambda: adoption.adopt_checklist(plan=plan, user=user, code=code, version=day),
+            lambda: actions.adopt_checklist(plan=plan, user=user, code=code, version=day),
         )
         return redirect("plans:law", plan.slug)
     old = checklists.find_checklist(chosen.code, chosen.version)
@@ -161,7 +160,7 @@ def drop_checklist(request: MemberRequest, slug: str, code: str) -> HttpResponse
     """Remove a checklist from a plan. Sections keep their points, in case it is adopted again."""
     plan, user = _get_managed_plan(request, slug)
     message = _("The plan no longer follows this checklist. The points its sections cover are kept.")
-    form_pages.run_with_message(request, message, lambda: adoption.drop_checklist(plan=plan, user=user, code=code))
+    form_pages.run_with_message(request, message, lambda: actions.drop_checklist(plan=plan, user=user, code=code))
     return redirect("plans:law_lists", plan.slug)
 
 
@@ -214,9 +213,7 @@ def delete_milestone(request: MemberRequest, slug: str, number: int) -> HttpResp
     """Delete a milestone recorded by mistake."""
     plan, user = _get_managed_plan(request, slug)
     message = _("Date removed.")
-    form_pages.run_with_message(
-        request, message, lambda: adoption.remove_milestone(plan=plan, user=user, number=number)
-    )
+    form_pages.run_with_message(request, message, lambda: actions.remove_milestone(plan=plan, user=user, number=number))
     return redirect("plans:law_dates", plan.slug)
 
 
@@ -239,7 +236,7 @@ def edit_section_points(request: MemberRequest, reference: str) -> HttpResponseB
 
 def _save_points(section: Section, user: User, form: PointsForm) -> None:
     for code, answered in form.get_points().items():
-        adoption.set_section_points(section=section, user=user, code=code, points=answered)
+        actions.set_section_points(section=section, user=user, code=code, points=answered)
 
 
 def _get_plan_or_404(slug: str) -> Plan:

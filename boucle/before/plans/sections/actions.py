@@ -8,7 +8,7 @@ from django.db.models import Max
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, rules
-from boucle.before.plans.entries.actions import listing
+from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.models import Measure, Plan, Point, Section, StaffText
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -35,7 +35,7 @@ def save_section_content(contribution: Contribution, content: dict[str, Any]) ->
             setattr(section, name, content[name])
     section.save(force_insert=section._state.adding)
     if has_new_list:
-        listing.replace_list(section=section)
+        entries_actions.replace_list(section=section)
 
 
 @transaction.atomic
@@ -77,7 +77,7 @@ def add_section(
         section.keeper = keeper
         section.save()
         if not starts_empty:
-            listing.list_town_records(section=section, user=user)
+            entries_actions.list_town_records(section=section, user=user)
     return section
 
 
@@ -159,7 +159,7 @@ def restore_section(*, section: Section, user: User, note: str = "", seen: int |
     is_draft = section.contribution.state == State.WITHDRAWN
     by = lifecycle_rules.Principal(user=user, author_of=section.contribution.uid if is_draft else None)
     lifecycle_actions.restore(contribution=section.contribution, by=by, note=note, seen=seen)
-    listing.revive_records(section=section)
+    entries_actions.revive_records(section=section)
     actions.invalidate_pages(section.plan)
     return reload_section(section)
 

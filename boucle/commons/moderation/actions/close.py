@@ -27,7 +27,6 @@ from boucle.foundation.lifecycle.actions.decide import DEFAULT_REVIEW_PERIOD
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Delivery
 from boucle.foundation.situations import actions as situations_actions
-from boucle.foundation.situations.actions import situation as situations_situation
 from boucle.foundation.situations.models import ArchiveRow, Situation
 
 BATCH_SIZE = 50  # fiches processed during the request, and then in each run of the worker
@@ -41,7 +40,7 @@ def close_situation(*, situation: Situation, by: User, hand_over: HandOver | Non
     for non-coordinators.
     """
     accounts_rules.check_coordinate(by, situation.territory_id)
-    locked = situations_situation.lock_situation(situation)
+    locked = situations_actions.lock_situation(situation)
     if locked.is_closed:
         return locked
     chosen = hand_over or HandOver()
@@ -74,7 +73,7 @@ def process_closing(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
     handed_over_ids = set(contributions.values_list("pk", flat=True))
     done = sum(close_fiche(situation, pk, is_handed_over=pk in handed_over_ids) for pk in ids[:limit])
     if len(ids) <= limit:
-        situations_situation.mark_settled(situation=situation)
+        situations_actions.mark_settled(situation=situation)
     return done
 
 
@@ -95,7 +94,7 @@ def close_fiche(situation: Situation, pk: int, *, is_handed_over: bool) -> bool:
 
     A snapshot of the fiche is saved first. Return False if there was nothing to do.
     """
-    if not situations_situation.lock_situation(situation).is_closed:  # reopened meanwhile
+    if not situations_actions.lock_situation(situation).is_closed:  # reopened meanwhile
         return False
     contribution = record.lock(Contribution(pk=pk))
     if contribution.situation_id != situation.pk or contribution.state not in moderation_situation.LIVE_STATES:

@@ -11,7 +11,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import contact
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations.actions import situation as situations_situation
+from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.models import Situation
 
@@ -22,12 +22,12 @@ BATCH_SIZE = 50
 def reopen_situation(*, situation: Situation, by: User) -> Situation:
     """Reopen a closed situation; an open one is left alone. Raises PermissionDenied for non-coordinators."""
     accounts_rules.check_coordinate(by, situation.territory_id)
-    locked = situations_situation.lock_situation(situation)
+    locked = situations_actions.lock_situation(situation)
     if locked.closed_at is None:
         return locked
     progress = {"archived_since": locked.report.get("archived_since") or locked.closed_at.isoformat(), "last_id": 0}
     phase = Phase(locked.report.get("phase", Phase.DURING))
-    reopened = situations_situation.reopen(situation=locked, phase=phase, report=progress)
+    reopened = situations_actions.reopen(situation=locked, phase=phase, report=progress)
     contact.update_retention(situation=reopened)
     return reopened
 
@@ -38,7 +38,7 @@ def restore_fiches(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
 
     Progress is stored in `situation.report`, which is emptied after the last batch.
     """
-    locked = situations_situation.lock_situation(situation)
+    locked = situations_actions.lock_situation(situation)
     progress = locked.report
     if locked.is_closed or "last_id" not in progress:
         return 0
@@ -48,7 +48,7 @@ def restore_fiches(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
     for contribution in batch:
         lifecycle_actions.undo_archive(contribution=contribution, since=since, note=_("The situation is reopened."))
     report = {**progress, "last_id": batch[-1].pk} if len(batch) == limit else {}
-    situations_situation.save_report(situation=locked, report=report)
+    situations_actions.save_report(situation=locked, report=report)
     return len(batch)
 
 

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from boucle.commons.moderation import rules
 from boucle.commons.moderation.actions import decide
 from boucle.commons.moderation.enums import Tab
-from boucle.commons.moderation.forms.decision import BulkForm
+from boucle.commons.moderation.forms import BulkForm
 from boucle.commons.moderation.queries import queue as moderation_queue
 from boucle.commons.moderation.views import workspace
 from boucle.foundation.accounts.views import current_user

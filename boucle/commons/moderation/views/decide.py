@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.commons.moderation.actions import decide as moderation_decide
-from boucle.commons.moderation.forms.decision import DecisionForm
+from boucle.commons.moderation.forms import DecisionForm
 from boucle.commons.moderation.queries import item, queue
 from boucle.commons.moderation.views import workspace
 from boucle.foundation.accounts.views import current_user

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.commons.moderation.actions import situation as moderation_situation
-from boucle.commons.moderation.forms.situation import (
+from boucle.commons.moderation.forms import (
     ActivateForm,
     EndReviewForm,
     PhaseForm,

@@ -4,7 +4,7 @@ from django.http import Http404, HttpRequest, HttpResponse, StreamingHttpRespons
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_safe
 
-from boucle.commons.moderation.exports import archive
+from boucle.commons.moderation import exports
 from boucle.commons.moderation.queries import situation as moderation_situation
 from boucle.commons.moderation.queries import situation_public, stats
 from boucle.commons.moderation.views import situation_context
@@ -22,7 +22,7 @@ def situation_detail(request: HttpRequest, slug: str, name: str) -> HttpResponse
     if situation.merged_into_id:  # it is not over
         return redirect("moderation:situation_public", slug, Situation.objects.get(pk=situation.merged_into_id).slug)
     layout.set_page_context(request, territory, situation)
-    context = {"situation": situation, "formats": archive.FORMATS, "menu_namespace": "crisis"}
+    context = {"situation": situation, "formats": exports.FORMATS, "menu_namespace": "crisis"}
     if situation.is_closed:
         summary = situation_public.build_closing_summary(situation)
         response = render(request, "moderation/situation_closed.html", context | {"closing": summary})
@@ -43,10 +43,10 @@ def download_archive(
     """Download a closed situation's archive. Exercises have none: they never reach open data."""
     territory = get_object_or_404(Territory, slug=slug)
     situation = situation_context.get_visible_situation_or_404(territory, name)
-    if not situation.is_closed or not moderation_situation.can_hand_over(situation) or extension not in archive.FORMATS:
+    if not situation.is_closed or not moderation_situation.can_hand_over(situation) or extension not in exports.FORMATS:
         raise Http404
     response = StreamingHttpResponse(
-        archive.stream(moderation_situation.select_archive(situation), extension),
-        content_type=archive.FORMATS[extension],
+        exports.stream_archive(moderation_situation.select_archive(situation), extension),
+        content_type=exports.FORMATS[extension],
     )
     return downloads.as_file(response, f"{situation.slug}.{extension}")

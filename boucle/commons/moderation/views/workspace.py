@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.moderation import rules
 from boucle.commons.moderation.enums import Tab
-from boucle.commons.moderation.forms.decision import DecisionForm
+from boucle.commons.moderation.forms import DecisionForm
 from boucle.commons.moderation.queries import item as moderation_item
 from boucle.commons.moderation.queries import queue as moderation_queue
 from boucle.foundation.accounts import queries as accounts_queries

@@ -36,7 +36,6 @@ from boucle.foundation.messages.enums import MAX_REQUESTS_PER_HOUR, Frequency
 from boucle.foundation.messages.forms import BaseSubscriptionForm
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Phase
-from boucle.foundation.situations.queries import situations
 from boucle.foundation.situations.views import layout
 
 MAX_SITUATIONS = 12
@@ -138,7 +137,7 @@ def _build_filter_choices(search_filter: GlobalFilter) -> dict[str, list[Choice]
 
 
 def _list_situation_choices(search_filter: GlobalFilter) -> list[tuple[str, str]]:
-    found = situations.list_applicable_situations(search_filter.territory).public()[:MAX_SITUATIONS]
+    found = situations_queries.list_applicable_situations(search_filter.territory).public()[:MAX_SITUATIONS]
     offered = {situation.slug: situation.name for situation in found}
     if search_filter.situation:
         offered.setdefault(search_filter.situation.slug, search_filter.situation.name)

@@ -26,7 +26,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.situations.actions.situation import invalidate_pages
+from boucle.foundation.situations.actions import invalidate_pages
 from boucle.foundation.territories import queries as territories_queries
 
 TOPICS = {ZoneKind.ROAD: Topic.ROAD, ZoneKind.FLOOD: Topic.FLOOD, ZoneKind.EVACUATED: Topic.OTHER}

@@ -121,11 +121,13 @@ class ZoneForm(StreetsMixin, forms.Form):
 
 
 class OutageForm(forms.Form):
+    prefix = "outage"
+
     form_key = FormKeyField()
     service = forms.ModelChoiceField(Service.objects.none(), label=gettext_lazy("Service that is down"))
 
     def __init__(self, *args: Any, territory: Territory, user: User, **options: Any) -> None:
-        super().__init__(*args, prefix="outage", **options)
+        super().__init__(*args, **options)
         field = self.fields["service"]
         assert isinstance(field, forms.ModelChoiceField)
         self.services = field.queryset = cascade.select_services(territory, user)

@@ -11,7 +11,7 @@ from boucle.during.crisis.alerts import approvers
 from boucle.during.crisis.models import PublicAlert, Room
 from boucle.during.crisis.teams import queries as teams_queries
 from boucle.during.crisis.teams.forms import TaskForm
-from boucle.during.crisis.workspace.queries import start
+from boucle.during.crisis.workspace import queries as workspace_queries
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
@@ -52,7 +52,7 @@ def start_buttons(user: User, has_menu: bool = False) -> dict[str, Any]:
 @register.inclusion_tag("crisis/workspace/home_buttons.html")
 def home_buttons(user: User) -> dict[str, Any]:
     """Open the crisis under way, or else start one."""
-    return {"territories": _list_coordinated(user), "crisis": start.find_own_crisis(user)}
+    return {"territories": _list_coordinated(user), "crisis": workspace_queries.find_own_crisis(user)}
 
 
 @register.inclusion_tag("crisis/team/task_messages.html")

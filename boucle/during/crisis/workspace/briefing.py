@@ -13,7 +13,7 @@ from boucle.during.crisis.models import PublicAlert, Room, SituationReport
 from boucle.during.crisis.orders.decrees import queries as decrees_queries
 from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.shelters import queries as shelters_queries
-from boucle.during.crisis.workspace.queries.handover import Handover
+from boucle.during.crisis.workspace.queries import Handover
 from boucle.foundation.core import formatting
 
 

@@ -15,8 +15,8 @@ from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.people.unaccounted import Unaccounted
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.teams import queries as teams_queries
+from boucle.during.crisis.workspace import queries
 from boucle.during.crisis.workspace.briefing import Briefing, Line
-from boucle.during.crisis.workspace.queries import handover as handover_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import formatting, viewer
 from boucle.foundation.documents.blocks import (
@@ -32,7 +32,7 @@ from boucle.foundation.documents.blocks import (
 MAX_LINES, MAX_TITLE_LENGTH, MAX_DETAIL_LENGTH = 30, 200, 400
 
 
-def build_document(room: Room, handover: handover_queries.Handover, briefing: Briefing, reader: User) -> Document:
+def build_document(room: Room, handover: queries.Handover, briefing: Briefing, reader: User) -> Document:
     found = access.load_and_log_unaccounted(situation=room.situation, user=reader, limit=MAX_LINES)
     sections = [_build_unaccounted(found), *_list_sections(room, handover, briefing, reader)]
     signatures = Table("", (_("Handed over by"), _("Taken over by")), [("", "")], widths=(1, 1), row_height_mm=12)
@@ -62,7 +62,7 @@ def _list_figures(tally: Tally) -> list[Boxes | Paragraph]:
     return [boxes, *(Paragraph(f"{note}.") for note in notes if note)]
 
 
-def _list_sections(room: Room, handover: handover_queries.Handover, briefing: Briefing, reader: User) -> list[Part]:
+def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing, reader: User) -> list[Part]:
     rows = readings.name_people(ranking.rank_items(handover.groups), reader)
     unlisted = sum(group.hidden_count for group in handover.groups)
     unlisted_urgent = sum(max(0, group.urgent_count - len(group.rows)) for group in handover.groups)

@@ -11,11 +11,11 @@ from django.utils.translation import gettext_lazy
 
 from boucle.before.plans.activation.forms import NATURE_CHOICES
 from boucle.before.plans.models import Scenario
-from boucle.commons.moderation.forms.situation_close import CloseForm, IdSetField
+from boucle.commons.moderation.forms import CloseForm, IdSetField
 from boucle.during.crisis.open_items.duplicate_crises import select_mergeable
 from boucle.during.crisis.workspace.actions.closure import ClosingChoices
 from boucle.during.crisis.workspace.actions.start import CrisisDraft
-from boucle.during.crisis.workspace.queries.closure import Inventory
+from boucle.during.crisis.workspace.queries import Inventory
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.fields import DateTimeField, LineField, PhoneField

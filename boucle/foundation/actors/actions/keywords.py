@@ -5,14 +5,14 @@ from typing import Any
 
 from django.db import transaction
 
-from boucle.foundation.actors.engine import vocabulary
+from boucle.foundation.actors import engine
 from boucle.foundation.actors.enums import Side
 from boucle.foundation.actors.models import Actor, Keyword
 
 
 @transaction.atomic(savepoint=False)
 def index_actor(actor: Actor) -> None:
-    wanted = {(side, key) for side in Side.values for key in vocabulary.extract_keywords(getattr(actor, side))}
+    wanted = {(side, key) for side in Side.values for key in engine.extract_keywords(getattr(actor, side))}
     stored = {(side, key): pk for pk, side, key in actor.keywords.values_list("pk", "side", "key")}
     Keyword.objects.filter(pk__in=[stored[each] for each in stored.keys() - wanted]).delete()
     rows = [Keyword(actor=actor, side=side, key=key) for side, key in sorted(wanted - stored.keys())]

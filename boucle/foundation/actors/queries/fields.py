@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from boucle.foundation.actors.engine import vocabulary
+from boucle.foundation.actors import engine
 from boucle.foundation.actors.enums import Role, Side
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.lifecycle.models import Contribution
@@ -43,7 +43,7 @@ def build_search_text(contribution: Contribution) -> str:
         return ""
     names = row.subjects.select_related("theme").order_by("pk")
     own = f"{row.knows} {row.seeks} {row.offers}"
-    synonyms = vocabulary.list_synonyms(f"{contribution.title} {contribution.text} {own}")
+    synonyms = engine.list_synonyms(f"{contribution.title} {contribution.text} {own}")
     return " ".join([str(row.get_role_display()), own, *(subject.theme.name for subject in names), *synonyms])
 
 

@@ -11,8 +11,8 @@ from itertools import count
 from django.db.models import Case, Exists, F, IntegerField, OuterRef, Q, Sum, Value, When
 from django.utils.translation import gettext as _
 
-from boucle.foundation.actors.engine import matching, vocabulary
-from boucle.foundation.actors.engine.matching import KNOWN_POINTS, OFFERED_POINTS, SHARED_POINTS, Profile, ReasonType
+from boucle.foundation.actors import engine
+from boucle.foundation.actors.engine import KNOWN_POINTS, OFFERED_POINTS, SHARED_POINTS, Profile, ReasonType
 from boucle.foundation.actors.enums import RESEARCH_ROLES, Side
 from boucle.foundation.actors.models import Actor, Keyword, Subject
 from boucle.foundation.actors.queries import lookups, requests
@@ -58,13 +58,13 @@ def list_suggestions(actor: Actor, limit: int = MAX_SUGGESTIONS) -> list[Suggest
 
 def list_experts(subject: str, territory_id: int) -> list[Actor]:
     """Return the public actors whose skills or offers best match a text."""
-    answers = Q(side__in=(Side.KNOWS, Side.OFFERS), key__in=list(vocabulary.extract_keywords(subject)))
+    answers = Q(side__in=(Side.KNOWS, Side.OFFERS), key__in=list(engine.extract_keywords(subject)))
     points = _score_keywords(answers, frozenset(_get_ancestor_levels(territory_id)), MAX_SUGGESTIONS)
     actors = lookups.list_public_actors().in_bulk([pk for pk in points if points[pk] >= MIN_EXPERT_POINTS])
     return [actors[pk] for pk in points if pk in actors]
 
 
-def _list_matches(actor: Actor, limit: int) -> list[matching.Match]:
+def _list_matches(actor: Actor, limit: int) -> list[engine.Match]:
     around = _get_ancestor_levels(actor.contribution.territory_id)
     close = frozenset(pk for pk, level in around.items() if level in NEAR_LEVELS)
     profile = _load_profiles([actor.pk], close).get(actor.pk)
@@ -75,7 +75,7 @@ def _list_matches(actor: Actor, limit: int) -> list[matching.Match]:
     by_keyword = _score_keywords(answers, close, KEYWORD_SHORTLIST_SIZE)
     by_theme = _list_candidate_ids(profile, list(around) or [profile.place])
     others = _load_profiles(list({*by_theme, *by_keyword}), close, answers)
-    return matching.rank_matches(profile, others.values(), limit)
+    return engine.rank_matches(profile, others.values(), limit)
 
 
 def _get_ancestor_levels(territory_id: int) -> dict[int, str]:
@@ -87,7 +87,7 @@ def _score_keywords(answers: Q, close: frozenset[int], limit: int) -> dict[int, 
     """Return the points of the best public actors, by id. Neighbours win ties."""
     # Grouping by the bare column makes SQLite scan every keyword in actor order, instead of using the index of keys.
     scores = Keyword.objects.filter(answers).annotate(owner=F("actor_id") + Value(0)).values_list("owner")
-    weight = Case(When(key__lt=0, then=matching.TERM_POINTS), default=matching.WORD_POINTS)
+    weight = Case(When(key__lt=0, then=engine.TERM_POINTS), default=engine.WORD_POINTS)
     ranked = scores.annotate(points=Sum(weight)).order_by("-points", "owner")
     near = Exists(Within.objects.filter(inside=OuterRef("territory"), outside__in=close))
     found: list[tuple[int, bool, int]] = []
@@ -170,12 +170,12 @@ def _load_profiles(ids: Sequence[int], close: frozenset[int], *wanted: Q) -> dic
     }
 
 
-def _get_theme_names(matches: Iterable[matching.Match]) -> dict[int, str]:
+def _get_theme_names(matches: Iterable[engine.Match]) -> dict[int, str]:
     ids = {theme for match in matches for reason in match.reasons for theme in reason.themes}
     return {theme.pk: theme.name for theme in Theme.objects.filter(pk__in=ids)} if ids else {}
 
 
-def _format_reasons(match: matching.Match, actor: Actor, other: Actor, names: Mapping[int, str]) -> list[str]:
+def _format_reasons(match: engine.Match, actor: Actor, other: Actor, names: Mapping[int, str]) -> list[str]:
     lines: list[str] = []
     for reason in match.reasons:
         own = getattr(other, QUOTED_SIDES[reason.type].value) if reason.type in QUOTED_SIDES else ""
@@ -187,14 +187,14 @@ def _format_reasons(match: matching.Match, actor: Actor, other: Actor, names: Ma
     return lines
 
 
-def _list_subjects(reason: matching.Reason, actor: Actor, names: Mapping[int, str]) -> list[str]:
+def _list_subjects(reason: engine.Reason, actor: Actor, names: Mapping[int, str]) -> list[str]:
     """Name a reason's themes, then its keywords in the reader's own words."""
     own = {ReasonType.YOU_OFFER: actor.offers, ReasonType.YOU_KNOW: actor.knows}.get(reason.type, actor.seeks)
-    labels = vocabulary.extract_keywords(own) if reason.keywords else {}
+    labels = engine.extract_keywords(own) if reason.keywords else {}
     return [*(names[theme] for theme in reason.themes), *(labels[key] for key in labels if key in reason.keywords)]
 
 
-def _format_reason(reason: matching.Reason, other: Actor, subjects: Sequence[str]) -> str:
+def _format_reason(reason: engine.Reason, other: Actor, subjects: Sequence[str]) -> str:
     values = {
         "themes": ", ".join(_("“%(words)s”") % {"words": subject} for subject in subjects),
         "name": other.contribution.title,
@@ -216,5 +216,5 @@ def _format_reason(reason: matching.Reason, other: Actor, subjects: Sequence[str
 def explain_match(actor: Actor, other: Actor) -> list[str]:
     around = _get_ancestor_levels(actor.contribution.territory_id)
     both = _load_profiles([actor.pk, other.pk], frozenset(pk for pk, level in around.items() if level in NEAR_LEVELS))
-    match = matching.compute_match(both[actor.pk], both[other.pk]) if len(both) == 2 else None
+    match = engine.compute_match(both[actor.pk], both[other.pk]) if len(both) == 2 else None
     return _format_reasons(match, actor, other, _get_theme_names([match])) if match is not None else []

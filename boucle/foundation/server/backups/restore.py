@@ -17,7 +17,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation.core import clock, progress
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.open_items.actions import store as open_items_store
+from boucle.foundation.open_items import actions as open_items_actions
 from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.personal_data.models import Ending
 from boucle.foundation.server import events
@@ -79,7 +79,7 @@ def restore_backup(
             restores.mark_restored(made_at=made_at)
             events.restoring.send(sender=None, made_at=made_at, has_laptop=has_laptop)
             unchecked_since = _replay_endings(folder, ended, known_until)
-            open_items_store.rebuild()
+            open_items_actions.rebuild()
         key = restore_secret_key(folder / archive.KEY_FILE)
         _restore_settings(folder / archive.SETTINGS_FILE, is_new_server=key != "same")
         unset_folders = _list_unset_folders(folder / archive.SETTINGS_FILE)

@@ -19,7 +19,7 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
 from boucle.foundation.core import clock, ids
-from boucle.foundation.open_items.actions import store as open_items_store
+from boucle.foundation.open_items import actions as open_items_actions
 from boucle.foundation.server.actions import sequences
 from boucle.foundation.situations.models import Situation
 from boucle.standby.copies import tables
@@ -90,7 +90,7 @@ def _receive_journal(journal: dict[str, Any], digest: str) -> int:
     if journal.get("point"):
         restores_actions.end_refill(point=journal["point"], copied_at=datetime.fromisoformat(journal["since"]))
     if not journal.get("is_exchange"):  # those come every few seconds
-        open_items_store.rebuild()
+        open_items_actions.rebuild()
     receipt = Receipt.objects.create(
         takeover=journal["takeover"],
         number=number,

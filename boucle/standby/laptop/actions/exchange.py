@@ -19,7 +19,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, ids, stored_labels
-from boucle.foundation.open_items.actions import store as open_items_store
+from boucle.foundation.open_items import actions as open_items_actions
 from boucle.foundation.open_items.registry import get_kinds
 from boucle.foundation.server.actions import sequences
 from boucle.foundation.server.backups import staging
@@ -168,7 +168,7 @@ def _rebase(incoming: list[list[Any]], unsent: list[list[Any]], mapping: dict[st
     receive.log_merge(merge, is_exchange=True)
     repair.propagate(received)
     if any(map(_changes_watched_column, received.applied)):
-        open_items_store.rebuild()
+        open_items_actions.rebuild()
 
 
 def _changes_watched_column(change: changes.Change) -> bool:

@@ -21,7 +21,7 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.messages.enums import ErrorType as EmailError
 from boucle.foundation.messages.models import OutgoingEmail
-from boucle.foundation.open_items.actions import store as open_items_store
+from boucle.foundation.open_items import actions as open_items_actions
 from boucle.foundation.server import schema
 from boucle.foundation.server.actions import sequences
 from boucle.foundation.server.actions.settings import save_settings
@@ -76,7 +76,7 @@ def take_over() -> None:
                 StoredSetting(name, value, tables.decode_bytes(file)).save()
             _fail_unsent_messages()  # the site may have sent these since the copy
             _reserve_ids()
-            open_items_store.rebuild()
+            open_items_actions.rebuild()
         state.replace_durably(staged, state.get_path(state.BASE_FILE))
         sqlite.replace_database(state.get_path(state.BASE_FILE))
         save_origin(current)

@@ -8,10 +8,10 @@ from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
 
 from boucle.foundation.core import tokens
+from boucle.together.consultations import queries
 from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.enums import Access
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.queries import lookups
 
 LAST_CODE_COOKIE, JOINED_COOKIE = "boucle_part", "boucle_joined"
 
@@ -21,13 +21,13 @@ def find_former_code(request: HttpRequest, code: str) -> str:
     stored = [value for name, value in request.COOKIES.items() if name.startswith(LAST_CODE_COOKIE)]
     if not stored or codes.format_code(codes.normalize_code(code)) in stored:
         return ""
-    panellist = lookups.find_panellist_by_code(code)
+    panellist = queries.find_panellist_by_code(code)
     return request.COOKIES.get(_get_cookie_name(LAST_CODE_COOKIE, panellist.consultation), "") if panellist else ""
 
 
 def find_joined_code(request: HttpRequest, consultation: Consultation) -> str:
     code = request.COOKIES.get(_get_cookie_name(JOINED_COOKIE, consultation), "")
-    participant = lookups.find_participant_by_code(code)
+    participant = queries.find_participant_by_code(code)
     return code if participant is not None and participant.consultation_id == consultation.pk else ""
 
 

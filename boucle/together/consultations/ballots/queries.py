@@ -4,9 +4,9 @@ from dataclasses import dataclass
 
 from django.db.models import Count
 
+from boucle.together.consultations import queries
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.models import Answer, Ballot, Consultation, Item, Participant, Round
-from boucle.together.consultations.queries import lookups
 
 
 @dataclass(frozen=True)
@@ -70,8 +70,8 @@ class BallotProgress:
 
 
 def load_progress(participant: Participant, round_: Round) -> BallotProgress:
-    items = lookups.list_round_items(round_)
-    ballot = lookups.find_ballot(participant, round_)
+    items = queries.list_round_items(round_)
+    ballot = queries.find_ballot(participant, round_)
     answers = {answer.item_id: answer for answer in ballot.answers.all()} if ballot is not None else {}
     options = [item for item in items if item.type == ItemType.OPTION]
     others = [item for item in items if item.type != ItemType.OPTION]

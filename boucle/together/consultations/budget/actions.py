@@ -36,7 +36,7 @@ from boucle.together.consultations.models import (
     Participant,
     Round,
 )
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.setup import actions as setup_actions
 
 
 def build_location_settings(territory: Territory, address: str, position: str = "") -> dict[str, Any]:
@@ -70,7 +70,7 @@ def import_projects(
     `images` is keyed by `Project.image_name`. An empty cell keeps the stored value. Raise NotAllowedError if a title is
     listed twice, or belongs to a project that is already being voted on.
     """
-    locked = setup_consultation.lock_consultation(consultation)
+    locked = setup_actions.lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     rules.check_not_closed(locked)
     existing = {text.fold(item.text): item for item in locked.items.all()}
@@ -94,8 +94,8 @@ def import_projects(
 @transaction.atomic
 def delete_projects(*, consultation: Consultation, user: User, ids: Sequence[int]) -> None:
     """Delete all these projects, or none if one has been put to the vote."""
-    for item in setup_consultation.lock_consultation(consultation).items.filter(pk__in=ids):
-        setup_consultation.delete_item(item=item, user=user)
+    for item in setup_actions.lock_consultation(consultation).items.filter(pk__in=ids):
+        setup_actions.delete_item(item=item, user=user)
 
 
 def _save_project(
@@ -106,9 +106,9 @@ def _save_project(
     before = {name: getattr(item, name) for name in fields} if item else None
     if item:
         filled = {name: value for name, value in fields.items() if value or value == 0}
-        item = setup_consultation.update_item(item=item, user=user, **filled)
+        item = setup_actions.update_item(item=item, user=user, **filled)
     else:
-        item = setup_consultation.create_item(consultation, ItemType.OPTION, project.title, **fields)
+        item = setup_actions.create_item(consultation, ItemType.OPTION, project.title, **fields)
     if image is not None:
         save_image(item=item, content=image)
     return ImportedProject(project, item, before)
@@ -169,7 +169,7 @@ def import_ballots(
 
     `replaces` is the id of an earlier import, which is withdrawn in the same transaction.
     """
-    rules.check_facilitate(consultation := setup_consultation.lock_consultation(round_.consultation), user)
+    rules.check_facilitate(consultation := setup_actions.lock_consultation(round_.consultation), user)
     validators.require_open_round(Round.objects.get(pk=round_.pk))
     if consultation.access == Access.PANEL and not all(ballot.code for ballot in ballots):
         raise NotAllowedError(_("Only invited people vote here: import a row per ballot, with a column “Code”."))
@@ -199,7 +199,7 @@ def import_ballots(
 @transaction.atomic
 def withdraw_import(*, round_: Round, user: User, import_id: int) -> None:
     """Delete an import and its ballots. Raise NotAllowedError if the round is closed or the ballots are not known."""
-    consultation = setup_consultation.lock_consultation(round_.consultation)
+    consultation = setup_actions.lock_consultation(round_.consultation)
     rules.check_facilitate(consultation, user)
     validators.require_open_round(Round.objects.select_for_update(no_key=True).get(pk=round_.pk))
     record = round_.paper_imports.filter(pk=import_id).first()

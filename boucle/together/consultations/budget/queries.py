@@ -7,10 +7,10 @@ from typing import Any
 
 from django.db.models import Exists, OuterRef, QuerySet, Sum
 
+from boucle.together.consultations import queries
 from boucle.together.consultations.engine import ballots
 from boucle.together.consultations.enums import BallotType, ItemType, Method
 from boucle.together.consultations.models import Answer, Ballot, Consultation, Item, ItemImage, RoundItem
-from boucle.together.consultations.queries import lookups
 
 APPROVAL_TYPES = (BallotType.APPROVAL, BallotType.KNAPSACK)
 IMAGE_SIDE = 640  # pixels
@@ -74,7 +74,7 @@ def select_projects(consultation: Consultation, *, with_drafts: bool = False) ->
 
 
 def load_ballot_box(consultation: Consultation) -> BallotBox:
-    round_ = lookups.find_round_for_results(consultation)
+    round_ = queries.find_round_for_results(consultation)
     if round_ is None:
         return BallotBox(consultation.rule, [], [])
     asked_items = round_.asked.filter(item__is_withdrawn=False, item__type=ItemType.OPTION).order_by("position", "id")

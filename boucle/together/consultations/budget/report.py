@@ -7,11 +7,11 @@ from django.utils.translation import ngettext
 
 from boucle.foundation.core import formatting
 from boucle.foundation.documents.blocks import Table
+from boucle.together.consultations import queries
 from boucle.together.consultations.budget import presentation, results
 from boucle.together.consultations.budget.results import BudgetResults
 from boucle.together.consultations.enums import BallotType
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import checklist, report, sections
 from boucle.together.consultations.results.report import Line, Report, Section
 from boucle.together.consultations.results.sections import describe_turnout
@@ -19,7 +19,7 @@ from boucle.together.consultations.results.sections import describe_turnout
 
 def build_budget_report(consultation: Consultation) -> Report:
     budget_results = results.compute_budget(consultation)
-    participation = public.get_public_turnout(consultation)
+    participation = queries.get_public_turnout(consultation)
     is_few = budget_results.voters < consultation.minimum_cell
     source = _(
         "We know of no reporting standard for such votes. Checklist adapted from the Pabulib format. Information "
@@ -32,7 +32,7 @@ def build_budget_report(consultation: Consultation) -> Report:
 
 
 def _list_sections(
-    consultation: Consultation, participation: public.PublicTurnout, budget_results: BudgetResults, is_few: bool
+    consultation: Consultation, participation: queries.PublicTurnout, budget_results: BudgetResults, is_few: bool
 ) -> Iterator[Section]:
     yield from sections.list_intro_sections(consultation)
     yield sections.build_turnout_section(
@@ -124,7 +124,7 @@ def _build_recompute_section(consultation: Consultation, budget_results: BudgetR
 
 
 def _list_checklist_lines(
-    consultation: Consultation, participation: public.PublicTurnout, budget_results: BudgetResults, is_few: bool
+    consultation: Consultation, participation: queries.PublicTurnout, budget_results: BudgetResults, is_few: bool
 ) -> Iterator[Line]:
     yield from checklist.list_question_and_method_lines(consultation)
     yield from _list_option_lines(consultation, budget_results)
@@ -165,7 +165,7 @@ def _list_rule_lines(consultation: Consultation, budget_results: BudgetResults) 
     yield Line(_("Incompatible lines"), pairs or _("No such lines."))
 
 
-def _list_ballot_lines(participation: public.PublicTurnout, budget_results: BudgetResults) -> Iterator[Line]:
+def _list_ballot_lines(participation: queries.PublicTurnout, budget_results: BudgetResults) -> Iterator[Line]:
     yield Line(_("Turnout"), describe_turnout(participation))
     yield Line(_("Paper and online in one count"), presentation.format_ballot_count(budget_results))
     paper_note = "" if budget_results.box.paper_count else _("No paper ballots.")

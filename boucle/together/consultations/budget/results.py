@@ -3,10 +3,10 @@
 from collections import Counter
 from dataclasses import dataclass
 
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.budget import queries
 from boucle.together.consultations.engine import allocation, equal_shares
 from boucle.together.consultations.models import Consultation, Item
-from boucle.together.consultations.queries import small_cells
 
 TOP_VOTED, GREEDY, NO_SKIP, EQUAL_SHARES = "most-votes", "greedy", "greedy-no-skip", "equal-shares"
 MONEY_RULES = (GREEDY, NO_SKIP, EQUAL_SHARES)
@@ -171,7 +171,7 @@ def count_group_votes(consultation: Consultation, box: queries.BallotBox) -> lis
     sizes = Counter(ballot.group_id for ballot in box.cast)
     if not set(sizes) - {None}:
         return []
-    shown = small_cells.select_visible_groups(sizes, consultation.minimum_cell)
+    shown = consultations_queries.select_visible_groups(sizes, consultation.minimum_cell)
     votes: dict[int | None, Counter[str]] = {group: Counter() for group in sizes}
     for ballot in box.cast:
         votes[ballot.group_id].update(ballot.points.keys())

@@ -12,7 +12,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.together.consultations import rules
+from boucle.together.consultations import queries, rules
 from boucle.together.consultations.ballots.actions import answers, attendance
 from boucle.together.consultations.consent import quorum
 from boucle.together.consultations.consent import rules as consent_rules
@@ -28,9 +28,8 @@ from boucle.together.consultations.models import (
     Version,
 )
 from boucle.together.consultations.panel import emails
-from boucle.together.consultations.queries import lookups
-from boucle.together.consultations.rounds.actions import rounds
-from boucle.together.consultations.setup.actions.consultation import create_item, lock_consultation
+from boucle.together.consultations.rounds import actions as rounds_actions
+from boucle.together.consultations.setup.actions import create_item, lock_consultation
 
 MAX_REMARK_LENGTH, MAX_AMENDMENT_LENGTH, MAX_TEXT_LENGTH, MAX_NOTE_LENGTH = 1000, 2000, 8000, 300
 
@@ -64,8 +63,8 @@ def start_consent(*, consultation: Consultation, user: User) -> Round:
         raise NotAllowedError(_("Write the proposal first."))
     planned = locked.rounds.filter(opened_at=None).first()
     items = locked.items.filter(type=ItemType.PROPOSAL)
-    planned = planned or rounds.plan_round(consultation=locked, user=user, items=items)
-    return rounds.open_round(round=planned, by=lifecycle_rules.Principal(user=user))
+    planned = planned or rounds_actions.plan_round(consultation=locked, user=user, items=items)
+    return rounds_actions.open_round(round=planned, by=lifecycle_rules.Principal(user=user))
 
 
 @transaction.atomic
@@ -146,7 +145,7 @@ def declare_no_objection(*, participant: Participant, code: str = "") -> Remark:
 
 
 def _record_attendance(consultation: Consultation, code: str, *, is_again: bool) -> None:
-    round_ = lookups.find_open_round(consultation)
+    round_ = queries.find_open_round(consultation)
     if code and round_ is not None:
         attendance.record_attendance(round_, code, is_again=is_again)
 

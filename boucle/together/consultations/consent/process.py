@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy, ngettext, pgettext
 
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
+from boucle.together.consultations import queries
 from boucle.together.consultations.engine import pseudonyms, tally, word_diff
 from boucle.together.consultations.enums import (
     AGREE,
@@ -20,7 +21,6 @@ from boucle.together.consultations.enums import (
     RemarkType,
 )
 from boucle.together.consultations.models import Answer, Consultation, Objection, Participant, Remark, Version
-from boucle.together.consultations.queries import electorate
 
 TALLY_VALUES = {AGREE: tally.YES, DISAGREE: tally.NO, PASS: tally.ABSTAIN}
 
@@ -139,7 +139,7 @@ def compute_result(consultation: Consultation) -> ConsentResult:
     values = _select_final_votes(consultation).values_list("value", flat=True)
     votes = [TALLY_VALUES[value] if value is not None else tally.ABSTAIN for value in values]
     upheld = Counter(consultation.objections.values_list("outcome", flat=True))[ObjectionOutcome.UPHELD]
-    judged = electorate.judge(consultation, votes, electorate.count_electorate(consultation), is_blocked=bool(upheld))
+    judged = queries.judge(consultation, votes, queries.count_electorate(consultation), is_blocked=bool(upheld))
     return ConsentResult(judged.compared, judged.answered, upheld, judged.answered >= consultation.minimum_cell)
 
 

@@ -2,9 +2,9 @@
 
 from dataclasses import dataclass
 
+from boucle.together.consultations import queries
 from boucle.together.consultations.enums import ConsentStep, RemarkType
 from boucle.together.consultations.models import Consultation, Participant, Version
-from boucle.together.consultations.queries import electorate
 
 
 @dataclass(frozen=True)
@@ -34,10 +34,8 @@ def count_responses(consultation: Consultation) -> ResponseCounts:
         )
     )
     objecting = set(consultation.objections.filter(version=version).values_list("participant", flat=True))
-    people = electorate.count_electorate(consultation)
-    return ResponseCounts(
-        len(no_objection | objecting), people, electorate.compute_quorum(consultation, 0, people).needed
-    )
+    people = queries.count_electorate(consultation)
+    return ResponseCounts(len(no_objection | objecting), people, queries.compute_quorum(consultation, 0, people).needed)
 
 
 def has_responded(participant: Participant, version: Version) -> bool:

@@ -8,12 +8,12 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core import formatting
 from boucle.foundation.documents.blocks import Table
+from boucle.together.consultations import queries
 from boucle.together.consultations.consent import process
 from boucle.together.consultations.consent.process import ConsentResult, NumberedRemark, ProposalHistory
 from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.enums import ConsentStep, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Remark
-from boucle.together.consultations.queries import electorate, public
 from boucle.together.consultations.results import checklist, report, sections
 from boucle.together.consultations.results.report import Line, Report, Section
 from boucle.together.consultations.results.sections import describe_turnout
@@ -22,7 +22,7 @@ from boucle.together.consultations.results.sections import describe_turnout
 def build_consent_report(consultation: Consultation) -> Report:
     history = process.load_proposal_history(consultation)
     result = process.compute_result(consultation) if consultation.is_over else None
-    participation = public.get_public_turnout(consultation)
+    participation = queries.get_public_turnout(consultation)
     source = _(
         "We know of no reporting standard for consent. Checklist adapted from the headings of ACCORD (PLoS Medicine "
         "2024, for consensus methods) and the steps of the process. Information known to the platform is pre-filled; "
@@ -36,7 +36,7 @@ def build_consent_report(consultation: Consultation) -> Report:
 
 def _list_sections(
     consultation: Consultation,
-    participation: public.PublicTurnout,
+    participation: queries.PublicTurnout,
     history: ProposalHistory,
     result: ConsentResult | None,
 ) -> Iterator[Section]:
@@ -150,7 +150,7 @@ def _build_recompute_section(consultation: Consultation, result: ConsentResult) 
 
 def _list_checklist_lines(
     consultation: Consultation,
-    participation: public.PublicTurnout,
+    participation: queries.PublicTurnout,
     history: ProposalHistory,
     result: ConsentResult | None,
 ) -> Iterator[Line]:
@@ -192,7 +192,7 @@ def _list_rule_lines(consultation: Consultation) -> Iterator[Line]:
     harm = _("A reason why the proposal would do harm, and, if its owner knows, what would lift it.")
     yield Line(_("Definition of an objection"), harm)
     yield Line(_("Who judged that an objection is upheld, and how"), "")
-    needed = electorate.compute_quorum(consultation, 0, electorate.count_electorate(consultation)).needed
+    needed = queries.compute_quorum(consultation, 0, queries.count_electorate(consultation)).needed
     quorum_note = _("%(count)s people must answer.") % {"count": formatting.format_integer(needed)}
     yield Line(_("Quorum"), quorum_note if needed else _("No quorum."))
 

@@ -21,7 +21,7 @@ from boucle.together.consultations.decisions.queries import list_decidable_items
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.ideas import actions as ideas_actions
 from boucle.together.consultations.models import Consultation, Decision, Item, Outcome
-from boucle.together.consultations.setup.actions.consultation import lock_consultation
+from boucle.together.consultations.setup.actions import lock_consultation
 
 MAX_TEXT_LENGTH, MAX_REASON_LENGTH = 8000, 1000
 

@@ -8,13 +8,13 @@ from typing import Any
 
 from django.db.models import Count, Q
 
+from boucle.together.consultations import queries
 from boucle.together.consultations.engine import delphi_groups, delphi_rounds, delphi_rule
 from boucle.together.consultations.engine.delphi_types import Rule
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.models import Answer, Ballot, Consultation, Group, Item, Panellist, Round, RoundItem
 from boucle.together.consultations.opinions import queries as opinions_queries
 from boucle.together.consultations.panel.turnout import DisplayCount, mask_extreme_count
-from boucle.together.consultations.queries import public, small_cells
 
 DEFAULT_SCALE = (1.0, 9.0)
 PLACEMENT_SCALE = (-100.0, 100.0)  # both axes
@@ -269,7 +269,7 @@ def count_turnout(answers: DelphiAnswers) -> PanelTurnout:
         lines=tuple(_build_group_turnout(group, invited, shown) for group in groups),
         rounds=tuple(line.number for line in answers.rounds),
         stopped=sum(line["stopped"] for line in panel)
-        if public.can_show_count(consultation, sum(line["stopped"] for line in panel))
+        if queries.can_show_count(consultation, sum(line["stopped"] for line in panel))
         else None,
     )
 
@@ -285,7 +285,7 @@ def _count_ballots(answers: DelphiAnswers) -> dict[object, Counts]:
 def _suppress_groups(counts: Counts, invited: Counts, minimum: int) -> Mapping[int | None, DisplayCount]:
     visible = delphi_groups.select_visible_groups({str(group): count for group, count in counts.items()}, minimum)
     large = {group: count for group, count in counts.items() if str(group) in visible}
-    return small_cells.mask_high_counts(large, invited, minimum)
+    return queries.mask_high_counts(large, invited, minimum)
 
 
 def _build_group_turnout(

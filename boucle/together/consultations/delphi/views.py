@@ -10,6 +10,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.coding import themes
 from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.delphi import (
@@ -28,7 +29,6 @@ from boucle.together.consultations.delphi.verdicts import JudgedItem
 from boucle.together.consultations.engine import delphi_charts
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation, Item
-from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import access
 from boucle.together.consultations.setup import rule_text
 from boucle.together.consultations.views import layout
@@ -62,7 +62,7 @@ def render_delphi_results(request: HttpRequest, consultation: Consultation) -> H
         "others": [_pair_item_with_badge(answers, item) for item in others if item.type != ItemType.OPEN],
         "open_items": [item for item in others if item.type == ItemType.OPEN],
         "people": queries.count_turnout(answers),
-        "respondents": public.count_respondents(consultation),
+        "respondents": consultations_queries.count_respondents(consultation),
         "rule": rule_text.describe_rule(consultation),
         "decision": decisions_queries.find_decision(consultation),
         "outcomes": decisions_queries.list_outcomes(consultation),

@@ -22,7 +22,7 @@ from boucle.together.consultations.budget import actions as budget_actions
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.ideas import emails, queries
 from boucle.together.consultations.models import Consultation, Idea, Item, ProjectUpdate, RoundItem
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.setup import actions as setup_actions
 
 
 @transaction.atomic
@@ -31,7 +31,7 @@ def open_call(*, territory: Territory, user: User, budget: int, ideas_until: dat
     if ideas_until < clock.today():
         raise NotAllowedError(_("This date has passed: choose a future one."))
     rule = {"ballot": "knapsack", "allocation": "greedy", "budget": budget}
-    consultation = setup_consultation.create_consultation(
+    consultation = setup_actions.create_consultation(
         territory=territory, user=user, method=Method.BUDGET, rule=rule, ideas_until=ideas_until, **fields
     )
     territories_actions.bump_revision(territory_id=territory.pk)
@@ -50,7 +50,7 @@ def set_deadline(*, consultation: Consultation, user: User, ideas_until: date) -
 def submit_idea(
     *, consultation: Consultation, title: str, text: str, address: str = "", email: str = "", key: UUID | None = None
 ) -> lifecycle_actions.ProposalResult:
-    locked = setup_consultation.lock_consultation(consultation)
+    locked = setup_actions.lock_consultation(consultation)
     if not locked.accepts_ideas:
         raise NotAllowedError(_("The call for ideas is closed."))
     result = lifecycle_actions.propose(
@@ -121,7 +121,7 @@ def drop_project_if_unpublished(transition_id: int) -> None:
     for idea in Idea.objects.filter(contribution__transitions=transition_id).exclude(
         contribution__state=State.PUBLISHED
     ):
-        setup_consultation.lock_consultation(idea.consultation)
+        setup_actions.lock_consultation(idea.consultation)
         drop_project(idea.contribution)
 
 
@@ -133,7 +133,7 @@ def notify_authors(consultation: Consultation) -> None:
 
 @transaction.atomic
 def report_progress(*, project: Item, user: User, stage: str, text: str, spent: int | None = None) -> None:
-    consultation = setup_consultation.lock_consultation(project.consultation)
+    consultation = setup_actions.lock_consultation(project.consultation)
     rules.check_facilitate(consultation, user)
     if not queries.select_winners(consultation).filter(pk=project.pk).exists():
         raise NotAllowedError(_("Project not selected"))
@@ -143,7 +143,7 @@ def report_progress(*, project: Item, user: User, stage: str, text: str, spent: 
 
 
 def _lock_before_vote(consultation: Consultation, user: User) -> Consultation:
-    locked = setup_consultation.lock_consultation(consultation)
+    locked = setup_actions.lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     if locked.opened_at is not None:
         raise NotAllowedError(_("The vote has opened: its projects can no longer change."))
@@ -162,7 +162,7 @@ def _save_project(consultation: Consultation, idea: Idea, cost: int | None) -> I
         return idea.project
     source = idea.contribution
     place = budget_actions.build_location_settings(source.territory, source.address)
-    project = setup_consultation.create_item(
+    project = setup_actions.create_item(
         consultation, ItemType.OPTION, source.title, detail=source.text, cost=cost, settings=place
     )
     for planned in consultation.rounds.all():

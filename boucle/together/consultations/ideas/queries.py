@@ -8,9 +8,9 @@ from django.utils.translation import gettext as _
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
+from boucle.together.consultations import queries
 from boucle.together.consultations.enums import ProjectStage, Stage
 from boucle.together.consultations.models import Consultation, Idea, Item
-from boucle.together.consultations.queries import lookups
 
 STAGE_TONES: dict[str, str] = {ProjectStage.BUILT: "success", ProjectStage.DROPPED: "warning"}
 
@@ -30,7 +30,7 @@ def select_budgets() -> QuerySet[Consultation]:
     is_visible = Q(contribution__state__in=[State.PROPOSED, State.PUBLISHED]) | Q(
         contribution__state=State.ARCHIVED, opened_at__isnull=False
     )
-    return lookups.select_consultations().filter(is_visible, ideas_until__isnull=False)
+    return queries.select_consultations().filter(is_visible, ideas_until__isnull=False)
 
 
 def list_budgets(territory: Territory) -> QuerySet[Consultation]:

@@ -14,14 +14,13 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Transition
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
-from boucle.together.consultations import rules
+from boucle.together.consultations import queries, rules
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.engine import group_matching
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation, GroupName, Item, Participant, RoundItem, Statement, Vote
 from boucle.together.consultations.models.group_names import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH
-from boucle.together.consultations.queries import lookups
-from boucle.together.consultations.setup.actions.consultation import create_item, lock_consultation
+from boucle.together.consultations.setup.actions import create_item, lock_consultation
 
 MAX_STATEMENT_LENGTH = 120
 ITEM_TYPE_BY_METHOD = {
@@ -77,7 +76,7 @@ def _create_statement_item(statement: Statement) -> None:
     consultation = lock_consultation(statement.consultation)
     kind = ITEM_TYPE_BY_METHOD.get(Method(consultation.method), ItemType.OPEN)
     item = create_item(consultation, kind, statement.contribution.title, source=statement.contribution)
-    round_ = lookups.find_open_round(consultation)
+    round_ = queries.find_open_round(consultation)
     if round_ is not None:
         RoundItem.objects.get_or_create(round=round_, item=item, defaults={"position": item.number})
 

@@ -4,11 +4,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.foundation.core import formatting
+from boucle.together.consultations import queries
 from boucle.together.consultations.engine.opinions import Why
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.opinions.charts import GROUP_LETTERS, StatementChart, get_group_label
 from boucle.together.consultations.opinions.maps import OpinionMap, OwnPosition
-from boucle.together.consultations.queries import public
 
 MAX_RELATIVE_INTERVAL = 0.5  # a group is unstable if its size interval is wider than this share of its size
 MIN_HOLD_SHARE = 0.8  # a group recovered in a smaller share of resamples is unstable
@@ -99,7 +99,7 @@ def _describe_unstable_group(opinion_map: OpinionMap, group: int) -> str:
     return message % {"letter": GROUP_LETTERS[group], **values}
 
 
-def describe_sample(turnout: public.PublicTurnout) -> str:
+def describe_sample(turnout: queries.PublicTurnout) -> str:
     """Return a warning that the participants are self-selected, compared with the population if it is known."""
     sentences = [_("This is not a poll: participants are self-selected.")]
     if turnout.population and turnout.respondents:
@@ -112,7 +112,7 @@ def describe_sample(turnout: public.PublicTurnout) -> str:
     return " ".join([*sentences, *_describe_skewed_groups(turnout)])
 
 
-def _describe_skewed_groups(turnout: public.PublicTurnout) -> list[str]:
+def _describe_skewed_groups(turnout: queries.PublicTurnout) -> list[str]:
     """Describe the two most over- or under-represented stakeholder groups, if every group's population is known."""
     if not all(entry.group.population for entry in turnout.groups):
         return []

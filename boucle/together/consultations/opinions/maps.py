@@ -15,12 +15,12 @@ from django.core.cache import cache
 from numpy.typing import NDArray
 
 from boucle.foundation.core import background, clock
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.engine import bridges, group_matching, opinions, pca, representative, sureness
 from boucle.together.consultations.engine.votes import Counts, Votes, count_latest
 from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation, Participant
 from boucle.together.consultations.opinions import queries
-from boucle.together.consultations.queries import lookups
 
 CACHE_VERSION = 4  # bump to discard maps cached by an older release
 MAX_INLINE_VOTES = 5_000  # fast enough to compute within a request
@@ -224,7 +224,9 @@ def start_map_refresh() -> int:
 
 
 def list_consultations_to_refresh() -> list[Consultation]:
-    consultations = lookups.select_consultations().filter(method=Method.OPINIONS).exclude(stage=Stage.DRAFT)
+    consultations = (
+        consultations_queries.select_consultations().filter(method=Method.OPINIONS).exclude(stage=Stage.DRAFT)
+    )
     return [consultation for consultation in consultations if _needs_refresh(consultation)]
 
 

@@ -9,11 +9,11 @@ from django.utils.translation import ngettext
 
 from boucle.foundation.core import formatting
 from boucle.foundation.documents.blocks import Table
+from boucle.together.consultations import queries
 from boucle.together.consultations.models import Consultation, Item
 from boucle.together.consultations.opinions import charts, group_names, labels, maps, stability_chart
 from boucle.together.consultations.opinions.charts import StatementChart
 from boucle.together.consultations.opinions.maps import OpinionMap
-from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import checklist, report, sections
 from boucle.together.consultations.results.report import Line, Report, Section
 
@@ -27,7 +27,7 @@ class MapData:
 
 def build_opinions_report(consultation: Consultation) -> Report:
     """Build the report. Raise NotReadyError while the map is being computed in the background."""
-    turnout = public.get_public_turnout(consultation)
+    turnout = queries.get_public_turnout(consultation)
     data = _load_map_data(consultation) if turnout.respondents >= consultation.minimum_cell else None
     opinion_map = data.opinion_map if data is not None else None
     source = _(
@@ -51,7 +51,7 @@ def _load_map_data(consultation: Consultation) -> MapData:
 
 
 def _build_sections(
-    consultation: Consultation, turnout: public.PublicTurnout, data: MapData | None
+    consultation: Consultation, turnout: queries.PublicTurnout, data: MapData | None
 ) -> Iterator[Section]:
     yield from sections.list_intro_sections(consultation)
     yield sections.build_turnout_section(consultation, turnout, labels.describe_sample(turnout))
@@ -151,7 +151,7 @@ def _build_recompute_section(data: MapData) -> Section:
 
 
 def _list_checklist_lines(
-    consultation: Consultation, turnout: public.PublicTurnout, opinion_map: OpinionMap | None
+    consultation: Consultation, turnout: queries.PublicTurnout, opinion_map: OpinionMap | None
 ) -> Iterator[Line]:
     yield from checklist.list_question_and_method_lines(consultation)
     yield from _list_statement_lines(consultation)

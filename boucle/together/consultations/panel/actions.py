@@ -16,15 +16,14 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.personal_data.actions import endings
-from boucle.together.consultations import rules
+from boucle.together.consultations import queries, rules
 from boucle.together.consultations.ballots import codes, validators
 from boucle.together.consultations.ballots.actions import attendance, participants
 from boucle.together.consultations.consent import rules as consent_rules
 from boucle.together.consultations.enums import Access
 from boucle.together.consultations.models import Consultation, Group, Panellist, Round
 from boucle.together.consultations.panel import emails
-from boucle.together.consultations.queries import lookups
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.setup import actions as setup_actions
 
 
 @dataclass(frozen=True)
@@ -86,7 +85,7 @@ def _create_panellist(consultation: Consultation, details: ContactDetails, group
         code_hash=codes.hash_for_panellist(code),
         invited_on=clock.today(),
     )
-    emails.send_invitation(panellist, code, lookups.find_open_round(consultation))
+    emails.send_invitation(panellist, code, queries.find_open_round(consultation))
     return Invitation(panellist, code, True)
 
 
@@ -96,10 +95,10 @@ def sign_up(*, consultation: Consultation, email: str, group: Group | None = Non
 
     Raise NotAllowedError unless sign-up by email is enabled and a round is open.
     """
-    locked = setup_consultation.lock_consultation(consultation)
+    locked = setup_actions.lock_consultation(consultation)
     if locked.access != Access.MAIL:
         raise NotAllowedError(_("This consultation is by invitation only: enter your code."))
-    validators.require_open_round(lookups.find_open_round(locked))
+    validators.require_open_round(queries.find_open_round(locked))
     details = ContactDetails(email=email)
     panellists = _list_candidates(locked, details, group)
     if not panellists:
@@ -131,7 +130,7 @@ def remind_nonrespondents(*, round: Round, user: User) -> int:  # noqa: A002  # 
     today = clock.today()
     nonrespondents = [
         panellist
-        for panellist in lookups.select_nonrespondents(round)
+        for panellist in queries.select_nonrespondents(round)
         if panellist.reminded_on != today and panellist.contact and panellist.contact.email
     ]
     for panellist in nonrespondents:
@@ -176,7 +175,7 @@ def remove_panellist(*, panellist: Panellist, user: User) -> None:
 @transaction.atomic
 def cancel_invitations(*, consultation: Consultation, user: User, ids: Sequence[int]) -> None:
     """Delete panellists and their contacts. Refused once the consultation has opened, since invitations have left."""
-    locked = setup_consultation.lock_consultation(consultation)
+    locked = setup_actions.lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     if locked.opened_at:
         raise NotAllowedError(_("This import can no longer be undone."))
@@ -202,4 +201,4 @@ def change_email(*, panellist: Panellist, contact: Contact, email: str) -> None:
     panellist.code_hash = codes.hash_for_panellist(code)
     panellist.save(update_fields=["code_hash"])
     panellist.passes.all().delete()
-    emails.send_invitation(panellist, code, lookups.find_open_round(panellist.consultation))
+    emails.send_invitation(panellist, code, queries.find_open_round(panellist.consultation))

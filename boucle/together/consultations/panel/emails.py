@@ -13,10 +13,10 @@ from boucle.foundation.core.formatting import format_datetime
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.together.consultations import queries
 from boucle.together.consultations.ballots.actions import participants
 from boucle.together.consultations.enums import ConsentStep, Method
 from boucle.together.consultations.models import Consultation, Panellist, Round
-from boucle.together.consultations.queries import lookups
 
 RESEND_INTERVAL_MINUTES = 10
 
@@ -159,7 +159,7 @@ def send_code(panellist: Panellist, code: str, *, dedupe_key: str) -> None:
     twice. The email uses the reminder template, so that it is purged with the reminders when an anonymous round closes.
     """
     has_begun = panellist.consultation.method == Method.OPINIONS and panellist.has_said
-    round_ = lookups.find_open_round(panellist.consultation)
+    round_ = queries.find_open_round(panellist.consultation)
     context = {"again": True, **(_build_round_context(round_) if round_ is not None else {})}
     _send_panel_email(
         panellist, "" if has_begun else code, Template.PANEL_REMINDER, dedupe_key=dedupe_key, context=context

@@ -28,7 +28,7 @@ from boucle.foundation.personal_data.suppressions import SuppressionList
 from boucle.together.consultations import rules
 from boucle.together.consultations.models import Consultation, Group, Panellist
 from boucle.together.consultations.panel import actions, corrections
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.setup import actions as setup_actions
 
 MAX_ROWS, MAX_NAME_LENGTH, MAX_GROUP_LENGTH = 2000, 80, 80
 CONSENT_COLUMN = re.compile(r"\b(particip|accord|accept|consent|reponse|statut|status|inviter)")
@@ -371,5 +371,5 @@ def _get_or_create_group(consultation: Consultation, user: User, name: str, grou
         return None
     key = name.lower()
     if key not in groups:
-        groups[key] = setup_consultation.add_group(consultation=consultation, user=user, name=name)
+        groups[key] = setup_actions.add_group(consultation=consultation, user=user, name=name)
     return groups[key]

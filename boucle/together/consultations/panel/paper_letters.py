@@ -16,12 +16,12 @@ from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import queries
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.models import Consultation, Item, Panellist, Round
 from boucle.together.consultations.panel import actions, turnout
 from boucle.together.consultations.panel.actions import Invitation
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views.facilitate import layout
 
 
@@ -59,7 +59,7 @@ def print_letters(request: MemberRequest, reference: str) -> HttpResponseBase:
         messages.error(request, str(error))
         return layout.redirect_to_route("letters", consultation)
     _log_contact_access(people, user)
-    round_ = lookups.find_open_round(consultation) or consultation.rounds.filter(opened_at=None).first()
+    round_ = queries.find_open_round(consultation) or consultation.rounds.filter(opened_at=None).first()
     context = {
         "letters": [_build_letter_context(request, invitation) for invitation in invitations],
         "current_round": round_,
@@ -74,7 +74,7 @@ def print_letters(request: MemberRequest, reference: str) -> HttpResponseBase:
 def print_blank_ballot(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Print a blank ballot to photocopy for a meeting or a front desk."""
     consultation, _user = layout.get_facilitated_or_404(request, reference)
-    round_ = lookups.find_open_round(consultation) or consultation.rounds.filter(opened_at=None).first()
+    round_ = queries.find_open_round(consultation) or consultation.rounds.filter(opened_at=None).first()
     return layout.render_page(
         request,
         consultation,
@@ -84,7 +84,7 @@ def print_blank_ballot(request: MemberRequest, reference: str) -> HttpResponseBa
 
 
 def _list_printed_items(round_: Round | None) -> list[tuple[Item, range]]:
-    items = lookups.list_round_items(round_) if round_ is not None else []
+    items = queries.list_round_items(round_) if round_ is not None else []
     return [(item, _list_scale_points(item)) for item in items]
 
 

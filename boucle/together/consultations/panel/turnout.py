@@ -7,9 +7,9 @@ from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.together.consultations import queries
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Attendance, Consultation, Group, Panellist, Round, Turnout, Vote
-from boucle.together.consultations.queries import lookups, small_cells
 
 Counts = dict[str, int]
 COUNT_NAMES = ("invited", "came", "sent", "left")
@@ -170,10 +170,8 @@ def _suppress_small_groups(counts: TurnoutCounts, minimum: int) -> list[DisplayT
     for name in ("came", "sent", "left"):
         sizes = {index: getattr(line, name) for index, line in enumerate(lines)}
         remainder = getattr(counts.total, name) - sum(sizes.values())
-        visible = small_cells.select_visible_groups(sizes | ({REMAINDER_KEY: remainder} if remainder else {}), minimum)
-        shown[name] = small_cells.mask_high_counts(
-            {key: sizes[key] for key in sizes if key in visible}, invited, minimum
-        )
+        visible = queries.select_visible_groups(sizes | ({REMAINDER_KEY: remainder} if remainder else {}), minimum)
+        shown[name] = queries.mask_high_counts({key: sizes[key] for key in sizes if key in visible}, invited, minimum)
     return [
         DisplayTurnoutLine(
             line.group,
@@ -206,10 +204,10 @@ def format_nonrespondent_count(consultation: Consultation) -> str:
 
     In an anonymous consultation, zero is masked like any small count.
     """
-    round_ = lookups.find_open_round(consultation)
+    round_ = queries.find_open_round(consultation)
     if round_ is None or not consultation.panel.exists():
         return ""
-    count = lookups.select_nonrespondents(round_).count()
+    count = queries.select_nonrespondents(round_).count()
     if consultation.is_anonymous and count < consultation.minimum_cell:
         message = _("Fewer than %(count)s people have not answered yet, or nobody.")
         return message % {"count": consultation.minimum_cell}

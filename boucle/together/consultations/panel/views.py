@@ -17,12 +17,12 @@ from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import queries
 from boucle.together.consultations.consent import rules as consent_rules
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, Group, Panellist
 from boucle.together.consultations.panel import actions, emails, turnout
-from boucle.together.consultations.queries import lookups
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.setup import actions as setup_actions
 from boucle.together.consultations.views.facilitate import layout
 
 MAX_FILE_BYTES = 2_000_000
@@ -153,7 +153,7 @@ def get_letters_url(consultation: Consultation, people: list[Panellist]) -> str:
 
 def render_panel(request: HttpRequest, consultation: Consultation, user: User, **forms: Any) -> HttpResponse:
     """Render the panel page, and log that the user viewed the panellists' names and emails."""
-    round_ = lookups.find_last_round(consultation)
+    round_ = queries.find_last_round(consultation)
     panel = list(turnout.list_panel(consultation, round_)[:MAX_LISTED])
     page = Paginator(panel, PAGE_SIZE).get_page(request.GET.get("page"))
     people = list(page)
@@ -178,10 +178,10 @@ def render_panel(request: HttpRequest, consultation: Consultation, user: User, *
 
 
 def _can_remind(consultation: Consultation) -> bool:
-    round_ = lookups.find_open_round(consultation) if consent_rules.expects_responses(consultation) else None
+    round_ = queries.find_open_round(consultation) if consent_rules.expects_responses(consultation) else None
     if round_ is None or consultation.is_anonymous:
         return round_ is not None and consultation.panel.exists()
-    return lookups.select_nonrespondents(round_).exclude(contact=None).exclude(contact__email="").exists()
+    return queries.select_nonrespondents(round_).exclude(contact=None).exclude(contact__email="").exists()
 
 
 @member_view("POST")
@@ -192,7 +192,7 @@ def add_group(request: MemberRequest, reference: str) -> HttpResponseBase:
     return form_pages.form_page(
         request,
         form,
-        save=lambda data: setup_consultation.add_group(consultation=consultation, user=user, **data),
+        save=lambda data: setup_actions.add_group(consultation=consultation, user=user, **data),
         success=_("Group created."),
         next_url=lambda _saved: layout.redirect_to_route("panel", consultation),
         render_form=lambda: render_panel(request, consultation, user, group_form=form),
@@ -227,7 +227,7 @@ def renew_panellist_code(request: MemberRequest, reference: str, number: int) ->
 def remind_panel(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Remind those who have not answered the open round, at most once a day."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
-    round_ = lookups.find_open_round(consultation)
+    round_ = queries.find_open_round(consultation)
     if round_ is None:
         messages.error(request, _("No round is open: nobody is late."))
         return layout.redirect_to_route("panel", consultation)

@@ -9,10 +9,9 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core import csv_writer, downloads, page_cache
 from boucle.foundation.lifecycle.rules import ForbiddenError
-from boucle.together.consultations import rules
+from boucle.together.consultations import queries, rules
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
 
 JSON_OPTIONS = orjson.OPT_INDENT_2 | orjson.OPT_NON_STR_KEYS | orjson.OPT_SERIALIZE_NUMPY
@@ -33,7 +32,7 @@ def can_read_results(consultation: Consultation, request: HttpRequest) -> bool:
 
 def has_closed_round(consultation: Consultation) -> bool:
     """Return whether a round has closed. For methods other than Delphi, also require that no round is open."""
-    if consultation.method != Method.DELPHI and lookups.find_open_round(consultation) is not None:
+    if consultation.method != Method.DELPHI and queries.find_open_round(consultation) is not None:
         return False
     return consultation.rounds.filter(closed_at__isnull=False).exists()
 

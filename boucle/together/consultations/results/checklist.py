@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from django.utils.translation import gettext as _
 
 from boucle.foundation.documents import engine as documents_engine
+from boucle.together.consultations import queries
 from boucle.together.consultations.delphi.labels import format_number
 from boucle.together.consultations.enums import Access
 from boucle.together.consultations.models import Consultation, Round
-from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import report
 from boucle.together.consultations.results.report import Line
 from boucle.together.consultations.setup import rule_text
@@ -27,7 +27,7 @@ def list_question_and_method_lines(consultation: Consultation) -> Iterator[Line]
     yield Line(_("A protocol written beforehand"), _("The rule, locked on %(day)s, hash %(hash)s…") % values)
 
 
-def list_people_lines(consultation: Consultation, turnout: public.PublicTurnout) -> Iterator[Line]:
+def list_people_lines(consultation: Consultation, turnout: queries.PublicTurnout) -> Iterator[Line]:
     yield build_access_line(consultation, turnout.invited, len(turnout.groups))
     yield Line(_("Publicity and recruitment of participants"), "")
     yield build_population_line(turnout.population)

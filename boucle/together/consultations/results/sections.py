@@ -9,9 +9,9 @@ from django.utils.translation import ngettext, pgettext
 from boucle.foundation.core import formatting
 from boucle.foundation.documents.blocks import Table
 from boucle.foundation.figures.engine import figure
+from boucle.together.consultations import queries
 from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import report
 from boucle.together.consultations.results.report import File, Section
 from boucle.together.consultations.setup import rule_text
@@ -27,7 +27,7 @@ def _describe_rule_lock(consultation: Consultation) -> str:
     return _("Locked on %(day)s, before the first answer. Hash (SHA-256): %(hash)s") % values
 
 
-def build_turnout_section(consultation: Consultation, turnout: public.PublicTurnout, *sentences: str) -> Section:
+def build_turnout_section(consultation: Consultation, turnout: queries.PublicTurnout, *sentences: str) -> Section:
     head = (_("Family"), _("Population"), pgettext("column", "Invited"), _("Have answered"))
     rows = [_build_group_row(group, turnout.invited > 0) for group in turnout.groups]
     rows.append(
@@ -45,7 +45,7 @@ def build_turnout_section(consultation: Consultation, turnout: public.PublicTurn
     )
 
 
-def _build_group_row(group: public.PublicGroup, is_panel: bool) -> tuple[str, ...]:
+def _build_group_row(group: queries.PublicGroup, is_panel: bool) -> tuple[str, ...]:
     count = group.answered
     answered = _format_optional_count(count) if isinstance(count, int) else count or _("hidden")
     return (
@@ -60,7 +60,7 @@ def _format_optional_count(count: int | None) -> str:
     return "–" if count is None else formatting.format_integer(count)
 
 
-def _build_groups_caption(consultation: Consultation, turnout: public.PublicTurnout) -> str:
+def _build_groups_caption(consultation: Consultation, turnout: queries.PublicTurnout) -> str:
     if not turnout.groups:
         return ""
     message = _("By group of participants.")
@@ -69,7 +69,7 @@ def _build_groups_caption(consultation: Consultation, turnout: public.PublicTurn
     return message
 
 
-def describe_turnout(turnout: public.PublicTurnout) -> str:
+def describe_turnout(turnout: queries.PublicTurnout) -> str:
     people = ngettext("%(count)s person took part", "%(count)s people took part", turnout.respondents)
     values = {"people": people % {"count": formatting.format_integer(turnout.respondents)}}
     if turnout.share is not None:

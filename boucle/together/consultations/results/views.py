@@ -8,12 +8,12 @@ from django.views.decorators.http import require_safe
 
 from boucle.foundation.core import page_cache
 from boucle.foundation.documents.responses import send_document
+from boucle.together.consultations import queries
 from boucle.together.consultations.budget.views import results
 from boucle.together.consultations.delphi import views as delphi_views
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.opinions.views import results as opinions_results
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.results import access, builders, report
 from boucle.together.consultations.views import layout
 from boucle.together.consultations.vote import views as vote_views
@@ -37,7 +37,7 @@ def results_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         return render(
             request,
             "consultations/results/hidden.html",
-            {"row": consultation, "round": lookups.find_open_round(consultation)},
+            {"row": consultation, "round": queries.find_open_round(consultation)},
         )
     response = RENDERERS[Method(consultation.method)](request, consultation)
     return response if access.are_results_public(consultation) else page_cache.mark_private(response)

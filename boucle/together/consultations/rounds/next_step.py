@@ -7,11 +7,11 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.together.consultations import queries
 from boucle.together.consultations.delphi import verdicts
 from boucle.together.consultations.enums import Access, ItemType, Method, Stage
 from boucle.together.consultations.ideas import queries as ideas_queries
 from boucle.together.consultations.models import Consultation, Round
-from boucle.together.consultations.queries import lookups
 
 
 @dataclass(frozen=True)
@@ -74,7 +74,7 @@ def _get_setup_step(consultation: Consultation, rounds: Sequence[Round]) -> Faci
             "items",
             _("Write"),
         )
-    if lookups.needs_panellists(consultation):
+    if queries.needs_panellists(consultation):
         text = _("Two people at least. Each receives a private link by email, or a letter with a code.")
         return FacilitatorStep(_("Invite people"), text, "panel", _("Invite"))
     if not rounds:
@@ -137,7 +137,7 @@ def list_setup_checks(consultation: Consultation, rounds: Sequence[Round]) -> li
     if consultation.access == Access.PANEL:
         count = consultation.panel.filter(left_on=None).count()
         label = ngettext("%(count)s person invited", "%(count)s people invited", count) % {"count": count}
-        checks.append(SetupCheck(label, count >= lookups.MIN_PANEL_SIZE, "panel"))
+        checks.append(SetupCheck(label, count >= queries.MIN_PANEL_SIZE, "panel"))
     if consultation.method != Method.CONSENT:
         checks.append(SetupCheck(_("a first round, with its end date"), bool(rounds), "rounds"))
     return checks

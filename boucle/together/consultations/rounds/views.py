@@ -15,15 +15,14 @@ from django.utils.translation import gettext_lazy
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, form_pages
 from boucle.foundation.lifecycle.rules import Principal
+from boucle.together.consultations import queries
 from boucle.together.consultations.ballots import queries as ballots_queries
 from boucle.together.consultations.delphi import verdicts
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, Item, Round
 from boucle.together.consultations.panel import turnout
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.results import access
-from boucle.together.consultations.rounds import next_step
-from boucle.together.consultations.rounds.actions import rounds, schedule
+from boucle.together.consultations.rounds import actions, next_step
 from boucle.together.consultations.setup import rule_text
 from boucle.together.consultations.views.facilitate import layout
 
@@ -125,9 +124,9 @@ def _get_default_deadline(consultation: Consultation) -> Any:
 
 def _save_round_from_form(consultation: Consultation, user: Any, planned: Round | None, form: RoundForm) -> None:
     if planned is None:
-        rounds.plan_round(consultation=consultation, user=user, **form.round_fields())
+        actions.plan_round(consultation=consultation, user=user, **form.round_fields())
     else:
-        schedule.update_round(round=planned, user=user, **form.round_fields())
+        actions.update_round(round=planned, user=user, **form.round_fields())
 
 
 def _render_rounds(
@@ -161,7 +160,7 @@ def open_round(request: MemberRequest, reference: str, number: int) -> HttpRespo
     consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = get_object_or_404(consultation.rounds, number=number)
     message = _("Round %(number)s is open.") % {"number": number}
-    form_pages.run_with_message(request, message, lambda: rounds.open_round(round=round_, by=Principal(user=user)))
+    form_pages.run_with_message(request, message, lambda: actions.open_round(round=round_, by=Principal(user=user)))
     return layout.redirect_to_route("rounds", consultation)
 
 
@@ -181,7 +180,7 @@ def extend_round(request: MemberRequest, reference: str, number: int) -> HttpRes
     return form_pages.form_page(
         request,
         form,
-        save=lambda data: schedule.extend_round(round=round_, user=user, **data),
+        save=lambda data: actions.extend_round(round=round_, user=user, **data),
         success=_("Your changes are saved."),
         next_url=lambda _saved: layout.redirect_to_route("rounds", consultation),
         render_form=render_form,
@@ -194,7 +193,7 @@ def close_round(request: MemberRequest, reference: str, number: int) -> HttpResp
     consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = get_object_or_404(consultation.rounds, number=number)
     message = _("Round %(number)s is closed: it no longer accepts answers.") % {"number": number}
-    form_pages.run_with_message(request, message, lambda: rounds.close_round(round=round_, by=Principal(user=user)))
+    form_pages.run_with_message(request, message, lambda: actions.close_round(round=round_, by=Principal(user=user)))
     return layout.redirect_to_route("rounds", consultation)
 
 
@@ -205,10 +204,10 @@ def close_consultation(request: MemberRequest, reference: str) -> HttpResponseBa
     if request.method == "POST":
         message = _("The consultation is closed: its results are public.")
         done = form_pages.run_with_message(
-            request, message, lambda: rounds.close_consultation(consultation=consultation, by=Principal(user=user))
+            request, message, lambda: actions.close_consultation(consultation=consultation, by=Principal(user=user))
         )
         return layout.redirect_to_route("facilitate" if done else "rounds", consultation)
-    last = lookups.find_last_round(consultation)
+    last = queries.find_last_round(consultation)
     return layout.render_page(
         request,
         consultation,

@@ -7,10 +7,10 @@ from django.db.models import Count, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.foundation.territories.models import Territory
+from boucle.together.consultations import queries
 from boucle.together.consultations.engine import passages
 from boucle.together.consultations.models import Interview, InterviewAnswer, Passage, Survey
 from boucle.together.consultations.models.consultation import MIN_CELL_SIZE
-from boucle.together.consultations.queries import small_cells
 
 
 @dataclass(frozen=True)
@@ -90,7 +90,7 @@ def compare_sites(survey: Survey, *, is_public: bool) -> Comparison:
     if is_public:
         if total < MIN_CELL_SIZE:
             return Comparison(total, [], [])
-        visible = small_cells.select_visible_groups({site.pk: site.size for site in sites}, MIN_CELL_SIZE)
+        visible = queries.select_visible_groups({site.pk: site.size for site in sites}, MIN_CELL_SIZE)
         sites = [site for site in sites if site.pk in visible]
     by_code = defaultdict(list)
     coded = select_passages(survey).exclude(answer__interview__consent_at=None)

@@ -5,9 +5,9 @@ from django.http import Http404, HttpRequest
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.views import layout
+from boucle.together.consultations import queries
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.queries import lookups
 
 EXERCISE_NATURES = frozenset({Nature.EXERCISE, Nature.TEST})
 
@@ -22,7 +22,7 @@ def set_page_context(request: HttpRequest, consultation: Consultation) -> Consul
 
 
 def get_or_404(reference: str) -> Consultation:
-    consultation = lookups.find_consultation(reference)
+    consultation = queries.find_consultation(reference)
     if consultation is None:
         raise Http404
     return consultation

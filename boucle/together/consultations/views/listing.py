@@ -6,8 +6,8 @@ from django.views.decorators.http import require_safe
 
 from boucle.foundation.core import page_cache
 from boucle.foundation.situations.views import layout
+from boucle.together.consultations import queries
 from boucle.together.consultations.ideas import queries as ideas_queries
-from boucle.together.consultations.queries import lookups, public
 from boucle.together.consultations.surveys import queries as surveys_queries
 
 MAX_LISTED = 200
@@ -17,7 +17,7 @@ MAX_LISTED = 200
 def consultation_list(request: HttpRequest, slug: str) -> HttpResponse:
     """List a territory's running and closed consultations."""
     territory = layout.enter_group(request, slug)
-    consultations = public.list_with_open_rounds(lookups.list_public(territory), MAX_LISTED)
+    consultations = queries.list_with_open_rounds(queries.list_public(territory), MAX_LISTED)
     running = [consultation for consultation in consultations if not consultation.is_over]
     over = [consultation for consultation in consultations if consultation.is_over]
     context = {

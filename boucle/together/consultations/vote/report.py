@@ -6,8 +6,8 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core import formatting
 from boucle.foundation.documents.blocks import Table
+from boucle.together.consultations import queries
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.queries import electorate, public
 from boucle.together.consultations.results import checklist, report, sections
 from boucle.together.consultations.results.report import Line, Report, Section
 from boucle.together.consultations.results.sections import describe_turnout
@@ -23,7 +23,7 @@ def build_vote_report(consultation: Consultation) -> Report:
         if too_few
         else [charts.summarize_vote(consultation, result) for result in results.compute_results(consultation, cast)]
     )
-    turnout = public.get_public_turnout(consultation)
+    turnout = queries.get_public_turnout(consultation)
     paper_count = sum(cast_vote.is_paper for cast_vote in cast)
     source = _(
         "We know of no reporting standard for such votes. Checklist based on the questions any count must answer: who"
@@ -35,7 +35,7 @@ def build_vote_report(consultation: Consultation) -> Report:
 
 
 def _build_sections(
-    consultation: Consultation, turnout: public.PublicTurnout, summaries: list[VoteSummary], too_few: bool
+    consultation: Consultation, turnout: queries.PublicTurnout, summaries: list[VoteSummary], too_few: bool
 ) -> Iterator[Section]:
     yield from sections.list_intro_sections(consultation)
     yield sections.build_turnout_section(consultation, turnout)
@@ -97,7 +97,7 @@ def _build_recompute_section(consultation: Consultation) -> Section:
 
 
 def _list_checklist_lines(
-    consultation: Consultation, turnout: public.PublicTurnout, summaries: list[VoteSummary], paper_count: int
+    consultation: Consultation, turnout: queries.PublicTurnout, summaries: list[VoteSummary], paper_count: int
 ) -> Iterator[Line]:
     yield from checklist.list_question_and_method_lines(consultation)
     yield Line(_("Who wrote the question, and what was read before voting"), "")
@@ -115,7 +115,7 @@ def _list_checklist_lines(
     )
 
 
-def _list_secrecy_lines(turnout: public.PublicTurnout, paper_count: int) -> Iterator[Line]:
+def _list_secrecy_lines(turnout: queries.PublicTurnout, paper_count: int) -> Iterator[Line]:
     yield Line(_("Turnout"), describe_turnout(turnout))
     yield Line(_("One person, one ballot"), _("One code, one ballot; it can be changed until the close."))
     receipt = _(
@@ -127,11 +127,9 @@ def _list_secrecy_lines(turnout: public.PublicTurnout, paper_count: int) -> Iter
     yield Line(_("Who observed the count"), "")
 
 
-def _list_rule_lines(consultation: Consultation, turnout: public.PublicTurnout) -> Iterator[Line]:
+def _list_rule_lines(consultation: Consultation, turnout: queries.PublicTurnout) -> Iterator[Line]:
     yield checklist.build_rule_line(consultation)
-    needed = electorate.compute_quorum(
-        consultation, turnout.respondents, electorate.count_electorate(consultation)
-    ).needed
+    needed = queries.compute_quorum(consultation, turnout.respondents, queries.count_electorate(consultation)).needed
     quorum = _("%(count)s people must vote; abstentions count.") % {"count": formatting.format_integer(needed)}
     yield Line(_("Quorum"), quorum if needed else _("No quorum."))
     abstention = _("Whoever says neither yes nor no counts for the quorum, and not for the majority.")

@@ -5,10 +5,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from boucle.together.consultations import queries
 from boucle.together.consultations.engine import tally
 from boucle.together.consultations.enums import AGREE, DISAGREE, ItemType
 from boucle.together.consultations.models import Answer, Ballot, Consultation, Item
-from boucle.together.consultations.queries import electorate, lookups, small_cells
 
 ANSWER_BY_VALUE = {AGREE: tally.YES, DISAGREE: tally.NO, 0: tally.ABSTAIN, None: tally.ABSTAIN}
 ANSWER_KEYS = (tally.YES, tally.NO, tally.ABSTAIN)
@@ -52,7 +52,7 @@ class ChoiceResult:
 
 
 def list_cast_votes(consultation: Consultation) -> list[CastVote]:
-    round_ = lookups.find_round_for_results(consultation)
+    round_ = queries.find_round_for_results(consultation)
     if round_ is None:
         return []
     answers = Answer.objects.filter(sheet__round=round_, sheet__is_sent=True, item__is_withdrawn=False)
@@ -70,17 +70,17 @@ def list_cast_votes(consultation: Consultation) -> list[CastVote]:
 
 
 def compute_results(consultation: Consultation, cast: list[CastVote]) -> list[ProposalResult | ChoiceResult]:
-    round_ = lookups.find_round_for_results(consultation)
+    round_ = queries.find_round_for_results(consultation)
     if round_ is None:
         return []
-    panel = electorate.count_electorate(consultation)
+    panel = queries.count_electorate(consultation)
     results: list[ProposalResult | ChoiceResult] = []
-    for item in lookups.list_round_items(round_):
+    for item in queries.list_round_items(round_):
         if item.type in (ItemType.PROPOSAL, ItemType.STATEMENT):
             results.append(_compute_proposal_result(consultation, item, cast, panel))
         elif item.type == ItemType.CHOICE:
             results.append(_compute_choice_result(consultation, item, cast, panel))
-    options = [item for item in lookups.list_round_items(round_) if item.type == ItemType.OPTION]
+    options = [item for item in queries.list_round_items(round_) if item.type == ItemType.OPTION]
     return [*results, _count_options_as_one_choice(consultation, options, cast, panel)] if options else results
 
 
@@ -93,10 +93,10 @@ def _compute_proposal_result(
         if item.number in cast_vote.answers
     ]
     poll = tally.poll([answer for _group, answer in group_answers], ANSWER_KEYS, panel)
-    quorum = electorate.compute_quorum(consultation, poll.cast, panel)
+    quorum = queries.compute_quorum(consultation, poll.cast, panel)
     verdict = tally.decide(poll, majority=MAJORITIES[consultation.rule.get("majority", "simple")], quorate=quorum)
     by_group = _count_by_group(consultation, [(group, [answer]) for group, answer in group_answers])
-    judged = electorate.judge(consultation, [answer for _group, answer in group_answers], panel)
+    judged = queries.judge(consultation, [answer for _group, answer in group_answers], panel)
     return ProposalResult(item, poll, quorum, verdict, judged.compared, by_group)
 
 
@@ -132,7 +132,7 @@ def _build_choice_result(
 ) -> ChoiceResult:
     tallied = Counter(index for _group, chosen in group_answers for index in chosen)
     counts = [tallied[index] for index in range(len(options))]
-    quorum = electorate.compute_quorum(consultation, len(group_answers), panel)
+    quorum = queries.compute_quorum(consultation, len(group_answers), panel)
     top_count = max(counts, default=0)
     leading = [index for index, count in enumerate(counts) if top_count and count == top_count]
     by_group = _count_by_group(
@@ -175,7 +175,7 @@ def _count_by_group(
     sizes = Counter(group for group, _answers in rows)
     if not set(sizes) - {None}:
         return {}
-    visible = small_cells.select_visible_groups(sizes, consultation.minimum_cell)
+    visible = queries.select_visible_groups(sizes, consultation.minimum_cell)
     counts: dict[int | None, Counter[str] | None] = {group: Counter() if group in visible else None for group in sizes}
     for group, answers in rows:
         counter = counts[group]

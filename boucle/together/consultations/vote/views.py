@@ -7,8 +7,8 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
 from boucle.foundation.core import csv_writer
+from boucle.together.consultations import queries
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.queries import lookups, public
 from boucle.together.consultations.results import access
 from boucle.together.consultations.setup import rule_text
 from boucle.together.consultations.vote import charts
@@ -28,8 +28,8 @@ def _build_context(consultation: Consultation) -> dict[str, Any]:
     results = [] if too_few else vote_results.compute_results(consultation, cast)
     return {
         "row": consultation,
-        "turnout": public.get_public_turnout(consultation),
-        "round": lookups.find_open_round(consultation),
+        "turnout": queries.get_public_turnout(consultation),
+        "round": queries.find_open_round(consultation),
         "rule": rule_text.describe_rule(consultation),
         "people": charts.format_voter_count(len(cast)),
         "is_few": too_few,

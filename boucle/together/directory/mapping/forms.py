@@ -10,7 +10,7 @@ from boucle.foundation.actors.models import Stakeholder
 from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField, textarea
 from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.territories.models import Territory
-from boucle.together.directory.forms.fields import ProfileField
+from boucle.together.directory.forms import ProfileField
 
 
 class StakeholderForm(ModelForm):

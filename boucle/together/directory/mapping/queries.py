@@ -19,7 +19,7 @@ from boucle.foundation.figures.engine.arcs import ArcDiagram, Node
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.territories.models import Territory
 from boucle.together.directory.mapping import contacts
-from boucle.together.directory.queries.charts import MAX_DRAWN_ACTORS
+from boucle.together.directory.queries import MAX_DRAWN_ACTORS
 
 PHASES = {
     "before": gettext_lazy("Before the crisis"),

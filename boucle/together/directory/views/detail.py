@@ -16,8 +16,8 @@ from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.views import layout
-from boucle.together.directory.forms.requests import PrivateLinkForm
-from boucle.together.directory.queries import charts, detail
+from boucle.together.directory import queries
+from boucle.together.directory.forms import PrivateLinkForm
 from boucle.together.directory.views import base
 
 
@@ -39,7 +39,7 @@ def actor_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     context = {
         "actor": actor,
         "row": row,
-        "detail": detail.get_actor_detail(actor),
+        "detail": queries.get_actor_detail(actor),
         "map": static_map.build_detail_map(row.territory, row.lat, row.lon, row.title),
         "is_mine": row.author_id is not None and row.author_id == request.user.pk,
     }
@@ -93,5 +93,5 @@ def start_meeting_request(request: HttpRequest, reference: str) -> HttpResponseB
 def ties_chart(request: HttpRequest, slug: str) -> HttpResponse | HttpResponseBase:
     """Show the chart of confirmed ties in a territory."""
     territory = layout.enter_group(request, slug)
-    context = {"place": territory, "figure": charts.build_ties_figure(territory)}
+    context = {"place": territory, "figure": queries.build_ties_figure(territory)}
     return layout.cache_if_anonymous(request, layout.render_page(request, "directory/ties_chart.html", context))

@@ -14,7 +14,7 @@ from boucle.commons.search.counts import actions as counts_actions
 from boucle.commons.search.lists import filters, pagination, parser
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.situations.views import layout
-from boucle.together.directory.queries import listing
+from boucle.together.directory import queries
 
 KIND = "actor"
 MAP_ROUTES = maps_views.MapRoutes("directory:clusters", "directory:actor", "directory:card")
@@ -48,13 +48,13 @@ def _build_context(
     return {
         "asked": search_filter,
         "page": page,
-        "rows": listing.build_actor_rows(page.rows, numbered.first),
+        "rows": queries.build_actor_rows(page.rows, numbered.first),
         "first": numbered.first,
-        "map": static_map.build_list_map(page, listing.MAP_LABELS, numbered.first, by_commune=True)
+        "map": static_map.build_list_map(page, queries.MAP_LABELS, numbered.first, by_commune=True)
         if page.rows
         else None,
         "moving": maps_views.build_map_config(search_filter, MAP_ROUTES),
-        "fields": listing.get_filter_choices(search_filter),
+        "fields": queries.get_filter_choices(search_filter),
         "heading": _("“%(words)s”") % {"words": search_filter.q} if search_filter.q else _("Who does what"),
         "next": numbered.next,
         "previous": numbered.previous,

@@ -17,7 +17,7 @@ from boucle.foundation.lifecycle import rules
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 from boucle.together.directory.agreement import build_agreement
-from boucle.together.directory.forms.requests import MeetingRequestForm
+from boucle.together.directory.forms import MeetingRequestForm
 from boucle.together.directory.views import base
 from boucle.together.directory.views.decorators import with_other_actor
 

@@ -24,8 +24,7 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages, require_form_methods
 from boucle.foundation.situations.views import layout
-from boucle.together.directory.forms import actor as directory_actor
-from boucle.together.directory.queries import private
+from boucle.together.directory import forms, queries
 
 
 class ActorPages(ContributionPages):
@@ -53,19 +52,19 @@ class ActorPages(ContributionPages):
         return rules.Principal(user=current_user.get_member_or_none(request), secret=secret)
 
     def get_extra_context(self, own: Actor) -> dict[str, Any]:
-        can_rejoin = own.contribution.state in private.RESTORABLE_STATES
-        return {"actor": own, "detail": private.load_private_page(own), "may_return": can_rejoin}
+        can_rejoin = own.contribution.state in queries.RESTORABLE_STATES
+        return {"actor": own, "detail": queries.load_private_page(own), "may_return": can_rejoin}
 
-    def build_form(self, request: HttpRequest, own: Actor) -> directory_actor.ReviseForm:
+    def build_form(self, request: HttpRequest, own: Actor) -> forms.ReviseForm:
         contribution = own.contribution
         territory = layout.get_request_territory(request)
         initial = {
-            **directory_actor.build_initial(lifecycle_queries.get_latest_content(contribution), territory),
+            **forms.build_initial(lifecycle_queries.get_latest_content(contribution), territory),
             "seen": lifecycle_queries.get_version(contribution),
         }
-        return directory_actor.ReviseForm(form_pages.get_post_data(request), territory=territory, initial=initial)
+        return forms.ReviseForm(form_pages.get_post_data(request), territory=territory, initial=initial)
 
-    def save_form(self, own: Actor, form: directory_actor.ReviseForm, by: rules.Principal) -> None:
+    def save_form(self, own: Actor, form: forms.ReviseForm, by: rules.Principal) -> None:
         form_data = form.cleaned_data
         lifecycle_actions.revise(
             contribution=own.contribution, content=form.content(), by=by, note=form_data["note"], seen=form_data["seen"]

@@ -13,7 +13,7 @@ from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.situations.views import layout
-from boucle.together.directory.forms.actor import SubmitActorForm
+from boucle.together.directory.forms import SubmitActorForm
 from boucle.together.directory.views.private import PAGES
 
 

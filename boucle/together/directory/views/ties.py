@@ -11,8 +11,8 @@ from boucle.foundation.actors.models import Actor, Tie
 from boucle.foundation.core import form_pages, text
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.situations.views import layout
-from boucle.together.directory.forms.requests import TieRequestForm
-from boucle.together.directory.queries import private
+from boucle.together.directory import queries
+from boucle.together.directory.forms import TieRequestForm
 from boucle.together.directory.views import base
 from boucle.together.directory.views.decorators import with_other_actor
 from boucle.together.directory.views.private import with_private_actor
@@ -29,7 +29,7 @@ def _get_answer_path(secret: str) -> str:
 def search_partners(request: HttpRequest, actor: Actor, by: rules.Principal, secret: str) -> HttpResponseBase:
     """Search the directory for a partner, by name or keywords."""
     q = text.clean_line(request.GET.get("q", ""))[:MAX_QUERY_LENGTH]
-    rows = private.search_other_actors(actor, layout.get_request_territory(request), q)
+    rows = queries.search_other_actors(actor, layout.get_request_territory(request), q)
     return layout.render_page(request, "directory/follow/find.html", {"q": q, "rows": rows, "secret": secret})
 
 

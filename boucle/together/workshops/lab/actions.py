@@ -26,7 +26,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.setup import actions as setup_actions
 from boucle.together.workshops.lab import news, queries, representation
 from boucle.together.workshops.models import Lab, LabActivity, LabMember, LabSubject
 
@@ -253,7 +253,7 @@ def _lock(lab: Lab) -> Lab:
 @site_language()
 def _add_panellists(consultation: Consultation, user: User, members: Collection[LabMember]) -> None:
     names = sorted({member.get_group_display() for member in members})
-    groups = {name: setup_consultation.add_group(consultation=consultation, user=user, name=name) for name in names}
+    groups = {name: setup_actions.add_group(consultation=consultation, user=user, name=name) for name in names}
     for member in members:
         details = ContactDetails(name=member.contact.name, email=member.contact.email)
         invitation = panel_actions.invite_person(

@@ -21,7 +21,7 @@ from boucle.during.crisis.people.actions import mentions, rounds
 from boucle.during.crisis.reports import figures
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.shelters.queries import list_public_shelters
-from boucle.during.crisis.workspace.queries.closure import load_open_inventory
+from boucle.during.crisis.workspace.queries import load_open_inventory
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from tests import scenes

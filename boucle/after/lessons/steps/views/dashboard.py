@@ -8,17 +8,16 @@ from django.http import Http404, HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.after.lessons import rules
+from boucle.after.lessons import queries, rules
+from boucle.after.lessons import views as lessons_views
 from boucle.after.lessons.enums import Channel
 from boucle.after.lessons.models import Lesson, Review, Testimony
-from boucle.after.lessons.queries import lookups
 from boucle.after.lessons.reviews import queries as reviews_queries
 from boucle.after.lessons.steps.actions import lessons
 from boucle.after.lessons.steps.forms import NewLessonForm
 from boucle.after.lessons.testimonies import actions as testimonies_actions
 from boucle.after.lessons.testimonies import views
 from boucle.after.lessons.testimonies.forms import EmbargoForm, StaffTestimonyForm
-from boucle.after.lessons.views import base
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import form_pages
@@ -35,21 +34,21 @@ PAGE_SIZE, MAX_TITLE_LENGTH = 20, 120
 @member_view("GET")
 def dashboard(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's open lessons and unused testimonies."""
-    place, _user = base.get_managed_territory(request, slug)
+    place, _user = lessons_views.get_managed_territory(request, slug)
     context = {
         "place": place,
-        "lessons": Paginator(lookups.list_open_lessons(place), PAGE_SIZE).get_page(request.GET.get("page")),
-        "testimonies": Paginator(lookups.list_unused_testimonies(place), PAGE_SIZE).get_page(
+        "lessons": Paginator(queries.list_open_lessons(place), PAGE_SIZE).get_page(request.GET.get("page")),
+        "testimonies": Paginator(queries.list_unused_testimonies(place), PAGE_SIZE).get_page(
             request.GET.get("testimonies")
         ),
     }
-    return base.render_lessons_page(request, "work/dashboard", context)
+    return lessons_views.render_lessons_page(request, "work/dashboard", context)
 
 
 @member_view("GET", "POST")
 def create_lesson(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a lesson. `?from=` names its testimonies, `?review=` its review, `?activity=` its panel activity."""
-    place, user = base.get_managed_territory(request, slug)
+    place, user = lessons_views.get_managed_territory(request, slug)
     chosen = _get_requested_testimonies(request)
     review = reviews_queries.find_review(place, parse_int(request.GET.get("review"), 0))
     activity = lifecycle_queries.find_by_reference(request.GET["activity"]) if "activity" in request.GET else None
@@ -61,7 +60,7 @@ def create_lesson(request: MemberRequest, slug: str) -> HttpResponseBase:
     return form_pages.form_page(
         request,
         NewLessonForm,
-        form_options={"events": lookups.list_events(place), "initial": initial},
+        form_options={"events": queries.list_events(place), "initial": initial},
         template="lessons/work/new_lesson.html",
         title=_("New lesson"),
         lede=_("Describe a difficulty or a good practice. This text is for staff only; your analysis will be public."),
@@ -75,7 +74,7 @@ def create_lesson(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 
 def _get_requested_testimonies(request: HttpRequest) -> list[Testimony]:
-    testimonies = (lookups.find_testimony(reference) for reference in request.GET.getlist("from")[:20])
+    testimonies = (queries.find_testimony(reference) for reference in request.GET.getlist("from")[:20])
     return [
         testimony
         for testimony in testimonies
@@ -110,8 +109,8 @@ def _save_new_lesson(
 @member_view("GET", "POST")
 def enter_testimony(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Enter a testimony received by phone or on paper."""
-    place, user = base.get_managed_territory(request, slug)
-    options: dict[str, Any] = {"events": lookups.list_events(place), "places": views.get_place_names(place)}
+    place, user = lessons_views.get_managed_territory(request, slug)
+    options: dict[str, Any] = {"events": queries.list_events(place), "places": views.get_place_names(place)}
     form = StaffTestimonyForm(form_pages.get_post_data(request), **options)
     return form_pages.form_page(
         request,
@@ -120,7 +119,7 @@ def enter_testimony(request: MemberRequest, slug: str) -> HttpResponseBase:
         success=_("Testimony saved: a referent will publish it if it may be quoted."),
         next_url=reverse("lessons:dashboard", args=[place.slug]),
         template="work/enter_testimony",
-        renderer=base.render_lessons_page,
+        renderer=lessons_views.render_lessons_page,
         title=_("Enter a testimony for someone else"),
         lede=_("For a testimony given by phone or on paper. Read it back, and ask whether it may be quoted."),
         cancel_url=reverse("lessons:dashboard", args=[place.slug]),
@@ -141,7 +140,7 @@ def _save_entered_testimony(place: Territory, user: User, form: StaffTestimonyFo
 @member_view("GET", "POST")
 def edit_embargo(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Hide a testimony during an inquiry or until a date."""
-    testimony = lookups.find_testimony(reference)
+    testimony = queries.find_testimony(reference)
     if testimony is None:
         raise Http404
     place = testimony.contribution.territory

@@ -16,9 +16,8 @@ from django.utils import timezone
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
-from boucle.after.lessons import rules
+from boucle.after.lessons import queries, rules, views
 from boucle.after.lessons.models import Lesson, Review
-from boucle.after.lessons.queries import facts, lookups
 from boucle.after.lessons.register import timeline
 from boucle.after.lessons.reviews import queries as reviews_queries
 from boucle.after.lessons.steps.actions import changes, decisions, lessons
@@ -32,7 +31,6 @@ from boucle.after.lessons.steps.forms import (
     TaskForm,
 )
 from boucle.after.lessons.steps.verification_forms import ChangeForm, CheckForm
-from boucle.after.lessons.views import base
 from boucle.before.plans.models import Scenario
 from boucle.before.plans.notes.views import proposal
 from boucle.foundation.accounts.models import User
@@ -88,7 +86,7 @@ def _run_step_and_redirect(
 @member_view("GET", "POST")
 def analyse_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Edit a lesson's analysis, next to its raw notes and the event's statistics."""
-    lesson, user = base.get_managed_lesson(request, reference)
+    lesson, user = views.get_managed_lesson(request, reference)
     contribution = lesson.contribution
     initial = {
         "title": contribution.title,
@@ -101,7 +99,7 @@ def analyse_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     labels = (_("Analyse the lesson"), _("Look for a cause that can be acted on, without blaming anyone."), _("Save"))
     extra_context = {
         "raw": lesson.raw,
-        "facts": facts.get_event_facts(lesson.event),
+        "facts": queries.get_event_facts(lesson.event),
         "can_link_event": rules.can_open_event(lesson, user),
     }
     return _serve_step_form(request, lesson, form, _save_analysis, labels, **extra_context)
@@ -116,7 +114,7 @@ def _save_analysis(lesson: Lesson, user: User, theme: Theme | None, reason: str 
 @member_view("POST")
 def publish_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Publish a lesson."""
-    lesson, user = base.get_managed_lesson(request, reference)
+    lesson, user = views.get_managed_lesson(request, reference)
     message = _("It is now public, as its next steps will be.")
     return _run_step_and_redirect(request, lesson, message, lambda: lessons.publish_lesson(lesson=lesson, user=user))
 
@@ -124,7 +122,7 @@ def publish_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
 @member_view("GET", "POST")
 def publish_error(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Publish a lesson in the register of errors."""
-    lesson, _user = base.get_managed_lesson(request, reference)
+    lesson, _user = views.get_managed_lesson(request, reference)
     form = partial(PublishErrorForm, initial={"error_words": lesson.error_words or _suggest_error_text(lesson)})
     labels = (
         _("Add to the error register"),
@@ -145,7 +143,7 @@ def _suggest_error_text(lesson: Lesson) -> str:
 @member_view("GET", "POST")
 def link_lesson_source(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Link a lesson to a testimony, an earlier lesson or the review that raised it."""
-    lesson, _user = base.get_managed_lesson(request, reference)
+    lesson, _user = views.get_managed_lesson(request, reference)
     nearby = reviews_queries.list_nearby_reviews(lesson.contribution.territory)
     form = partial(LinkSourceForm, reviews=nearby, initial={"review": lesson.review_id})
     labels = (
@@ -170,7 +168,7 @@ def _save_source_links(lesson: Lesson, user: User, reference: str = "", review: 
 @member_view("GET", "POST")
 def reopen_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Reopen a verified or refused lesson."""
-    lesson, _user = base.get_managed_lesson(request, reference)
+    lesson, _user = views.get_managed_lesson(request, reference)
     form = ReopenForm
     labels = (
         _("Resume"),
@@ -183,7 +181,7 @@ def reopen_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
 @member_view("GET", "POST")
 def create_recommendation(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Add a recommendation to a lesson."""
-    lesson, _user = base.get_managed_lesson(request, reference)
+    lesson, _user = views.get_managed_lesson(request, reference)
     form = RecommendForm
     labels = (
         _("Recommend"),
@@ -196,7 +194,7 @@ def create_recommendation(request: MemberRequest, reference: str) -> HttpRespons
 @member_view("GET", "POST")
 def create_decision(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Record the decision on a lesson: accepted, amended or refused, with a public reason."""
-    lesson, _user = base.get_managed_lesson(request, reference)
+    lesson, _user = views.get_managed_lesson(request, reference)
     form = DecideForm
     labels = (
         _("The decision"),
@@ -210,8 +208,8 @@ def create_decision(request: MemberRequest, reference: str) -> HttpResponseBase:
 @member_view("GET", "POST")
 def create_task(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Create a task for a lesson, with its assignee, due date and resources."""
-    lesson, _user = base.get_managed_lesson(request, reference)
-    people = lookups.list_possible_owners(lesson.contribution.territory)
+    lesson, _user = views.get_managed_lesson(request, reference)
+    people = queries.list_possible_owners(lesson.contribution.territory)
     title = Truncator(" ".join(_get_proposed_text(lesson).split())).chars(160)
     is_assigned = Task.objects.filter(origin=lesson.pk, title=title).exists()
     form = partial(TaskForm, people=people, initial={"title": "" if is_assigned else title})
@@ -233,7 +231,7 @@ def _save_task(request: HttpRequest, *, due: date, key: UUID | None, **fields: A
 @member_view("GET", "POST")
 def propose_plan_change(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Propose a lesson as a task or as a change to a section's text."""
-    lesson, _user = base.get_managed_lesson(request, reference)
+    lesson, _user = views.get_managed_lesson(request, reference)
     row = lesson.contribution
     url = reverse("lessons:lesson", args=[reference])
     scenario = Scenario.objects.filter(activations__situation=lesson.event_id or 0).first()
@@ -252,7 +250,7 @@ def _get_proposed_text(lesson: Lesson) -> str:
 @member_view("GET", "POST")
 def create_change(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Record a change: two revisions of a plan section, or a rule, training or equipment with evidence."""
-    lesson, user = base.get_managed_lesson(request, reference)
+    lesson, user = views.get_managed_lesson(request, reference)
     sections = timeline.list_nearby_sections(lesson, user)
     form = partial(ChangeForm, versions=sections, since=lesson.observed_on)
     labels = (
@@ -266,7 +264,7 @@ def create_change(request: MemberRequest, reference: str) -> HttpResponseBase:
 @member_view("POST")
 def finish_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Mark a lesson as done and ready to be verified."""
-    lesson, user = base.get_managed_lesson(request, reference)
+    lesson, user = views.get_managed_lesson(request, reference)
     message = _("All actions are complete: their effectiveness still needs checking.")
     return _run_step_and_redirect(request, lesson, message, lambda: changes.mark_done(lesson=lesson, user=user))
 
@@ -274,7 +272,7 @@ def finish_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
 @member_view("GET", "POST")
 def verify_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Record whether a lesson's change works. The lesson is then closed, or sent back to its tasks."""
-    lesson, _user = base.get_managed_lesson(request, reference)
-    form = partial(CheckForm, events=lookups.list_events(lesson.contribution.territory))
+    lesson, _user = views.get_managed_lesson(request, reference)
+    form = partial(CheckForm, events=queries.list_events(lesson.contribution.territory))
     labels = (_("Is it effective?"), _("A lesson can only be closed with evidence."), _("Save verification"))
     return _serve_step_form(request, lesson, form, changes.record_check, labels)

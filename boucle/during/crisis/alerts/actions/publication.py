@@ -40,7 +40,7 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
-from boucle.foundation.situations.actions import situation
+from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.addresses import street_lines
 from boucle.foundation.territories.models import Territory
@@ -159,7 +159,7 @@ def approve_alert(
     _log_publication(locked, user, role)
     if proposal is not None and proposal.kept_streets:
         _announce_remainder(locked, proposal, user)
-    situation.invalidate_pages(locked.room.situation)
+    situations_actions.invalidate_pages(locked.room.situation)
     live_actions.broadcast(locked.room.channel, what="alert", id=locked.pk)
     return locked
 

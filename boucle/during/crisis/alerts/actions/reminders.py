@@ -11,7 +11,7 @@ from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import LogEntry, PublicAlert
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.live import actions as live_actions
-from boucle.foundation.situations.actions import situation
+from boucle.foundation.situations import actions as situations_actions
 
 
 def log_expiring_alerts() -> int:
@@ -51,6 +51,6 @@ def _log_expiry(alert: PublicAlert) -> bool:
     text %= {"what": alert.texts[0]["headline"]}
     draft = entries.EntryDraft(text, uid=uid, sender="Boucle")
     entries.create_entry(room=alert.room, draft=draft)
-    situation.invalidate_pages(alert.room.situation)
+    situations_actions.invalidate_pages(alert.room.situation)
     live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)
     return True

@@ -27,8 +27,8 @@ from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.actions.notifier import list_mobiles
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.open_items import actions as open_items_actions
 from boucle.foundation.open_items import registry
-from boucle.foundation.open_items.actions import store
 from boucle.foundation.open_items.models import Item
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import queries as sms_queries
@@ -122,7 +122,7 @@ def _postpone(stored: list[Item], waits: dict[str, datetime]) -> None:
             next_at = ringing.find_next_time(previous, wakes=item.wakes)
         if next_at:
             times[item] = min([next_at, *(each for each in item.list_attend_times() if each > now)])
-    store.postpone(times)
+    open_items_actions.postpone(times)
 
 
 def _list_recent_dangers(territory_id: int, now: datetime) -> list[tuple[datetime, bool]]:

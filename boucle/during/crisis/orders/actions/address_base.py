@@ -17,7 +17,7 @@ from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.orders.actions import occupants, roll
 from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_update
-from boucle.foundation.situations.actions.situation import invalidate_pages
+from boucle.foundation.situations.actions import invalidate_pages
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses.areas import Area
 

@@ -22,7 +22,7 @@ from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.actions import opening
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.situations.actions.situation import invalidate_pages
+from boucle.foundation.situations.actions import invalidate_pages
 
 
 def apply_proposal(*, alert: PublicAlert, proposal: Proposal | None, user: User, role: str, **kwargs: Any) -> None:

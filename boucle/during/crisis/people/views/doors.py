@@ -20,7 +20,7 @@ from boucle.during.crisis.people.actions import access, marks
 from boucle.during.crisis.people.forms.cases import StatusForm
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.teams import queries as teams_queries
-from boucle.during.crisis.teams.views.joining import find_linked_team, render_closed
+from boucle.during.crisis.teams.views import find_linked_team, render_closed
 from boucle.foundation.core import clock, form_pages, page_cache, params
 from boucle.foundation.tasks.views import MAX_LISTED_TASKS, answer_task
 

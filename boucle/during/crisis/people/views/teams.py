@@ -22,10 +22,10 @@ from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals.actions import outcomes
 from boucle.during.crisis.teams import rosters
+from boucle.during.crisis.teams import views as teams_views
 from boucle.during.crisis.teams.actions import members
 from boucle.during.crisis.teams.actions import teams as teams_actions
 from boucle.during.crisis.teams.forms import LinkForm, SendTeamForm, TeamsCommandForm
-from boucle.during.crisis.teams.views import feedback
 from boucle.during.crisis.views import (
     RoomContext,
     build_page_context,
@@ -60,7 +60,7 @@ def team_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     def give_streets(data: dict[str, Any]) -> None:
         team = teams_actions.assign_streets(room=room, user=ctx.user, **data)
         messages.success(request, _("Streets given."))
-        feedback.flash_team_reach(request, team)
+        teams_views.flash_team_reach(request, team)
 
     def open_link(data: dict[str, Any]) -> None:
         members.open_link(room=room, user=ctx.user, phone=data["phone"])
@@ -84,7 +84,7 @@ def team_sheet(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseB
     team = found.merged_into or found
     if request.method == "POST" and TeamsCommandForm.parse(request)["replace"]:
         teams_actions.replace_link(team=team, user=ctx.user)
-        feedback.flash_team_reach(request, team)
+        teams_views.flash_team_reach(request, team)
         return redirect(request.path)
     if request.method == "POST":
         teams_actions.dismiss_team(team=team, user=ctx.user)
@@ -119,7 +119,7 @@ def send_team(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBa
         task = teams.send_team(
             case=case, room=ctx.room, user=ctx.user, read_request=read_request, last_read=last_read, **data
         )
-        feedback.flash_task_reach(request, task)
+        teams_views.flash_task_reach(request, task)
         if not (task.detail or case.address):
             messages.warning(request, _("This task has no place. Add one to the signal: the team will be sent it."))
 
@@ -143,7 +143,7 @@ def _run_command(request: HttpRequest, ctx: RoomContext) -> bool:
     elif member := TeamMember.objects.filter(team__situation=ctx.room.situation, pk=command["remove"]).first():
         members.remove_member(member=member, user=ctx.user)
         messages.success(request, _("Removed. The team’s former link and QR code no longer work."))
-        feedback.flash_team_reach(request, member.team)
+        teams_views.flash_team_reach(request, member.team)
     return bool(command["close"] or command["remove"])
 
 

@@ -16,7 +16,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import managed
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations.actions.situation import invalidate_pages
+from boucle.foundation.situations.actions import invalidate_pages
 from boucle.foundation.situations.queries import list_themes_by_slug
 
 THEMES = ("hebergement", "logement")  # the fiche gets the first of these themes that exists on the site

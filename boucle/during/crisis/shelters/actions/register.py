@@ -36,7 +36,7 @@ from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.personal_data.actions import access_log
-from boucle.foundation.situations.actions.situation import invalidate_pages
+from boucle.foundation.situations.actions import invalidate_pages
 from boucle.foundation.territories.addresses.values import Address
 
 LINK_GRACE = timedelta(days=1)  # the link still works this long after closing, for late check-ins

@@ -17,7 +17,7 @@ from boucle.during.crisis.signals import queries
 from boucle.during.crisis.signals.actions import calls, membership, outcomes, sms, triage
 from boucle.during.crisis.signals.forms import CommandForm, TriageForm
 from boucle.during.crisis.signals.views.pages import get_signal_or_404, render_signal
-from boucle.during.crisis.teams.views.feedback import flash_task_reach
+from boucle.during.crisis.teams.views import flash_task_reach
 from boucle.during.crisis.views import RoomContext, room_view
 from boucle.foundation.core import form_keys, form_pages
 from boucle.foundation.core.shortcuts import or_404

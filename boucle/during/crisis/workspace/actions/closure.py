@@ -20,8 +20,8 @@ from boucle.during.crisis.orders.actions import occupants
 from boucle.during.crisis.people.actions import stays
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.signals.notices import actions as notices_actions
+from boucle.during.crisis.workspace import queries
 from boucle.during.crisis.workspace.actions import retention
-from boucle.during.crisis.workspace.queries import closure
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.languages import site_gettext, site_language
@@ -51,7 +51,7 @@ def close_situation(*, situation: Situation, user: User, choices: ClosingChoices
     _end_chosen_items(room, user, choices)
     group_actions.decline_all(room=room, user=user)
     entries.create_entry(
-        room=room, draft=entries.EntryDraft(_format_closing_entry(closure.load_open_inventory(room))), user=user
+        room=room, draft=entries.EntryDraft(_format_closing_entry(queries.load_open_inventory(room))), user=user
     )
     with occupants.follow_shelters(room):
         closed = close.close_situation(situation=situation, by=user, hand_over=with_matched_offers(situation, choices))
@@ -80,10 +80,10 @@ def reopen_situation(*, situation: Situation, user: User) -> Situation:
 def with_matched_offers(situation: Situation, choices: ClosingChoices) -> HandOver:
     """Return the contributions chosen to outlive the closing, plus the offers of help that have an active match."""
     chosen = choices.hand_over
-    return replace(chosen, contribution_ids=chosen.contribution_ids | closure.list_matched_offer_ids(situation))
+    return replace(chosen, contribution_ids=chosen.contribution_ids | queries.list_matched_offer_ids(situation))
 
 
-def without_settled_questions(inventory: closure.Inventory, choices: ClosingChoices) -> closure.Inventory:
+def without_settled_questions(inventory: queries.Inventory, choices: ClosingChoices) -> queries.Inventory:
     """Return the inventory without the reminders about the alerts that the coordinator chose to end.
 
     Ending an alert resolves its reminders in the log, so the closing preview must not count them as left open.
@@ -103,7 +103,7 @@ def without_settled_questions(inventory: closure.Inventory, choices: ClosingChoi
 
 
 def _end_chosen_items(room: Room, user: User, choices: ClosingChoices) -> None:
-    inventory = closure.load_open_inventory(room)
+    inventory = queries.load_open_inventory(room)
     reason = site_gettext("Closing of the situation")
     for alert in inventory.alerts:
         if alert.pk in choices.alert_ids:
@@ -124,7 +124,7 @@ def _end_chosen_items(room: Room, user: User, choices: ClosingChoices) -> None:
 
 
 @site_language()
-def _format_closing_entry(inventory: closure.Inventory) -> str:
+def _format_closing_entry(inventory: queries.Inventory) -> str:
     counts = [(group.label, group.count) for group in inventory.groups]
     counts.append((_("Alerts in force"), sum(not alert.has_expired for alert in inventory.alerts)))
     counts.append((_("Closed roads and other notices in force"), len(inventory.notices)))

@@ -7,7 +7,7 @@ from boucle.before.plans.activation.actions import activations
 from boucle.during.crisis import actions
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import LogEntry, Room, Seat
-from boucle.during.crisis.workspace.queries import handover
+from boucle.during.crisis.workspace import queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -34,7 +34,7 @@ def take_over_role(*, room: Room, user: User, role: str, seat: Seat | None) -> L
     actions.take_seat(room=locked, user=user, role=role)
     activations.mark_present(situation_id=room.pk, user=user)
     template = _("Handover, %(role)s. Open at this moment: %(open)s.")
-    text = template % {"role": role, "open": handover.load_handover(locked).summary}
+    text = template % {"role": role, "open": queries.load_handover(locked).summary}
     return entries.create_entry(room=locked, draft=entries.build_internal_draft(text), user=user, role=role)
 
 

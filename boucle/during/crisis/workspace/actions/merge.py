@@ -22,8 +22,8 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.open_items.actions import store as open_items_store
-from boucle.foundation.situations.actions.situation import invalidate_pages, save_report
+from boucle.foundation.open_items import actions as open_items_actions
+from boucle.foundation.situations.actions import invalidate_pages, save_report
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.enums import TaskStatus
@@ -62,7 +62,7 @@ def merge_situations(*, duplicate: Situation, into: Situation, user: User) -> Si
     closed = close.close_situation(situation=duplicate, by=user)
     save_report(situation=closed, report=closed.report | {"merged_into": into.pk})
     invalidate_pages(into)
-    open_items_store.rebuild()
+    open_items_actions.rebuild()
     return into
 
 

@@ -11,7 +11,7 @@ from boucle.before.plans.activation import instructions
 from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.models import Scenario
 from boucle.commons.moderation.actions import situation as moderation_situation
-from boucle.during.crisis.workspace.queries import start
+from boucle.during.crisis.workspace import queries
 from boucle.during.mutual_aid.policy.actions import set_help_phone
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
@@ -56,7 +56,7 @@ def start_crisis(*, territory: Territory, user: User, draft: CrisisDraft) -> Sit
     list(around.order_by("pk").select_for_update(no_key=True).values_list("pk"))
     if replay := form_keys.find_replay(Situation, draft.form_key):
         return replay
-    same = start.find_same_crisis(place, draft.nature, draft.scenario)
+    same = queries.find_same_crisis(place, draft.nature, draft.scenario)
     if same is not None and same.pk != draft.distinct_from and can_join(user, same):
         raise SameCrisisError(same)
     template = (draft.scenario and draft.scenario.template) or draft.template

@@ -15,9 +15,9 @@ from boucle.during.crisis import actions
 from boucle.during.crisis.open_items import duplicate_crises
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.views import get_room_context, render_room, staff_view
+from boucle.during.crisis.workspace import queries
 from boucle.during.crisis.workspace.actions import closure, merge
 from boucle.during.crisis.workspace.forms import ClosingForm, MergeForm
-from boucle.during.crisis.workspace.queries import closure as closure_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import form_pages
@@ -32,7 +32,7 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     if situation.is_closed:
         return redirect("moderation:situation_public", slug, name)
     room = actions.get_or_create_room(situation)
-    inventory = closure_queries.load_open_inventory(room)
+    inventory = queries.load_open_inventory(room)
     theme_groups = moderation_situation.group_by_theme(situation)
     form = ClosingForm(request.POST or None, theme_groups=theme_groups, inventory=inventory)
     choices = form.get_choices()
@@ -64,7 +64,7 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     return render(request, "crisis/closing/preview.html", context)
 
 
-def _needs_preview(situation: Situation, inventory: closure_queries.Inventory, choices: closure.ClosingChoices) -> bool:
+def _needs_preview(situation: Situation, inventory: queries.Inventory, choices: closure.ClosingChoices) -> bool:
     """Return whether closing would end or archive something, or leave an emergency or an expired alert behind."""
     themes = {group.key for group in moderation_situation.group_by_theme(situation)}
     kept = choices.hand_over.theme_ids if moderation_situation.can_hand_over(situation) else ()
@@ -96,7 +96,7 @@ def reopen_situation(request: HttpRequest, slug: str, name: str) -> HttpResponse
         messages.success(request, _("The situation is reopened."))
     if request.method == "POST" or not situation.is_closed:
         return redirect("crisis:board", situation.pk)
-    inventory = closure_queries.load_open_inventory(ctx.room)
+    inventory = queries.load_open_inventory(ctx.room)
     context = {
         # Notices are listed separately, with their own buttons.
         "groups": [group for group in inventory.groups if group.kind != "notice"],

@@ -8,9 +8,8 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.teams import queries as teams_queries
 from boucle.during.crisis.views import RoomContext, render_room, room_view
-from boucle.during.crisis.workspace import briefing, exports
+from boucle.during.crisis.workspace import briefing, exports, queries
 from boucle.during.crisis.workspace.actions import handover as handover_actions
-from boucle.during.crisis.workspace.queries import handover as handover_queries
 from boucle.foundation.core import form_pages
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.documents.responses import send_document
@@ -23,11 +22,7 @@ def handover_detail(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
         _take_over_role(request, ctx)
         return redirect("crisis:board" if request.GET.get("back") == "overview" else "crisis:handover", ctx.room.pk)
     is_pdf = "pdf" in request.GET
-    handover = (
-        handover_queries.load_handover(ctx.room, limit=exports.MAX_LINES)
-        if is_pdf
-        else handover_queries.load_handover(ctx.room)
-    )
+    handover = queries.load_handover(ctx.room, limit=exports.MAX_LINES) if is_pdf else queries.load_handover(ctx.room)
     state = briefing.load_briefing(ctx.room, handover)
     if is_pdf:
         return send_document(exports.build_document(ctx.room, handover, state, ctx.user), "handover")

@@ -5,9 +5,9 @@ from django.shortcuts import redirect, render
 
 from boucle.commons.moderation.views import situation_context
 from boucle.during.crisis.views import staff_view
+from boucle.during.crisis.workspace import queries
 from boucle.during.crisis.workspace.actions import start
 from boucle.during.crisis.workspace.forms import StartForm
-from boucle.during.crisis.workspace.queries import start as start_queries
 from boucle.foundation.core import form_pages
 from boucle.foundation.sms import queries as sms_queries
 
@@ -19,7 +19,7 @@ def start_crisis(request: HttpRequest, slug: str) -> HttpResponseBase:
     form = StartForm(
         form_pages.get_post_data(request),
         territory=territory,
-        scenarios=start_queries.list_scenarios(territory, user),
+        scenarios=queries.list_scenarios(territory, user),
         initial={name: request.GET.get(name, "") for name in ("event", "nature")},
     )
     same = None
@@ -32,7 +32,7 @@ def start_crisis(request: HttpRequest, slug: str) -> HttpResponseBase:
             status = form_pages.STATUS_CONFLICT
         else:
             return redirect("crisis:board", situation.pk)
-    running = list(start_queries.select_running(territory))
+    running = list(queries.select_running(territory))
     context = {
         "form": form,
         "same": same,

@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.together.consultations import rules
+from boucle.together.consultations import queries, rules
 from boucle.together.consultations.ballots import codes, validators
 from boucle.together.consultations.ballots.actions import attendance, participants
 from boucle.together.consultations.ballots.receipts import compute_receipt
@@ -26,7 +26,6 @@ from boucle.together.consultations.models import (
     Round,
     ShownFeedback,
 )
-from boucle.together.consultations.queries import lookups
 
 MAX_REASON_LENGTH = 2000
 
@@ -38,8 +37,8 @@ def get_or_create_participant(*, code: str, former: str = "") -> Participant:
     `code` is linked to the participant of `former`. Raise NotAllowedError for an invalid code, and AlreadyAnsweredError
     if the person already answered with another code.
     """
-    participant = lookups.find_participant_by_code(code)
-    panellist = lookups.find_panellist_by_code(code)
+    participant = queries.find_participant_by_code(code)
+    panellist = queries.find_panellist_by_code(code)
     if panellist is not None and panellist.left_on is not None:
         raise NotAllowedError(_("This invitation has expired."))
     if participant is not None:
@@ -51,7 +50,7 @@ def get_or_create_participant(*, code: str, former: str = "") -> Participant:
     if (
         former
         and codes.normalize_code(former) != codes.normalize_code(code)
-        and lookups.find_panellist_by_code(former) == panellist
+        and queries.find_panellist_by_code(former) == panellist
     ):
         with suppress(NotAllowedError):  # the former code is unused, or its votes cannot be merged
             return participants.merge_codes(code=code, former=former)
@@ -118,7 +117,7 @@ def save_answer(
 
     Raise NotAllowedError after the close, for an item that the round does not ask, or for an invalid value.
     """
-    round_ = validators.require_open_round(round or lookups.find_open_round(participant.consultation))
+    round_ = validators.require_open_round(round or queries.find_open_round(participant.consultation))
     if item.is_withdrawn or not round_.asked.filter(item=item).exists():
         raise NotAllowedError(_("This round does not ask that."))
     consent_rules.check_final_vote_open(item)
@@ -141,8 +140,8 @@ def save_option_answers(*, participant: Participant, values: dict[Item, Any]) ->
     Dots placed on a withdrawn option become available again. Raise NotAllowedError if the round is closed, an option is
     not in the round, or there are too many dots.
     """
-    round_ = validators.require_open_round(lookups.find_open_round(participant.consultation))
-    asked = {item.pk for item in lookups.list_round_items(round_) if item.type == ItemType.OPTION}
+    round_ = validators.require_open_round(queries.find_open_round(participant.consultation))
+    asked = {item.pk for item in queries.list_round_items(round_) if item.type == ItemType.OPTION}
     if not asked.issuperset(item.pk for item in values):
         raise NotAllowedError(_("This round does not ask that."))
     checked = {item: validators.clean_value(item, value) for item, value in values.items()}
@@ -192,8 +191,8 @@ def submit_ballot(*, participant: Participant, code: str) -> Ballot:
 
     Raise NotAllowedError if it is empty or exceeds the dots or the budget.
     """
-    round_ = validators.require_open_round(lookups.find_open_round(participant.consultation))
-    ballot = lookups.find_ballot(participant, round_)
+    round_ = validators.require_open_round(queries.find_open_round(participant.consultation))
+    ballot = queries.find_ballot(participant, round_)
     if ballot is None or not ballot.answers.exists():
         raise NotAllowedError(_("Your ballot is empty: answer at least one question."))
     _check_ballot_totals(participant.consultation, ballot)
@@ -206,7 +205,7 @@ def submit_ballot(*, participant: Participant, code: str) -> Ballot:
 def finish_voting(*, participant: Participant, code: str) -> None:
     """Mark an opinion map's participant as done, which stops reminders. Raise NotAllowedError after the close."""
     attendance.record_attendance(
-        validators.require_open_round(lookups.find_open_round(participant.consultation)), code, is_again=True
+        validators.require_open_round(queries.find_open_round(participant.consultation)), code, is_again=True
     )
 
 

@@ -13,9 +13,9 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
+from boucle.together.consultations import queries
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.models import Attendance, Panellist, Round, Turnout
-from boucle.together.consultations.queries import lookups
 
 
 def record_attendance(round_: Round, code: str, *, is_again: bool = False) -> None:
@@ -28,7 +28,7 @@ def record_attendance(round_: Round, code: str, *, is_again: bool = False) -> No
       a ballot is resubmitted.
     """
     validators.require_open_round(Round.objects.select_for_update(no_key=True).get(pk=round_.pk))
-    panellist = lookups.find_panellist_by_code(code)
+    panellist = queries.find_panellist_by_code(code)
     if panellist is not None and panellist.consultation_id == round_.consultation_id:
         if not Attendance.objects.filter(panellist=panellist, round=round_).exists():
             Attendance.objects.create(panellist=panellist, round=round_)  # no race: the round is locked

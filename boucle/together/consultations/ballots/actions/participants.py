@@ -14,9 +14,9 @@ from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import queries
 from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.models import Panellist, PanelPass, Participant, ParticipantPass
-from boucle.together.consultations.queries import lookups
 
 ANONYMITY_SET_SIZE = 20  # issuing one code creates this many rows: the real one and its decoys
 
@@ -53,7 +53,7 @@ def get_or_create_for_code(panellist: Panellist, code: str) -> Participant:
         return participant
     if derived_id := derive_participant_id(panellist):
         return _get_or_create_derived(panellist, derived_id, codes.hash_for_participant(code))
-    if lookups.has_answered_open_round(panellist):
+    if queries.has_answered_open_round(panellist):
         raise AlreadyAnsweredError(_("Your answer has already been counted."))
     participant, _created = Participant.objects.get_or_create(
         code_hash=codes.hash_for_participant(code),
@@ -89,11 +89,11 @@ def merge_codes(*, code: str, former: str) -> Participant:
 
     Raise NotAllowedError if the former code is someone else's or has never been used.
     """
-    panellist = lookups.find_panellist_by_code(code)
-    earlier = lookups.find_participant_by_code(former)
-    if panellist is None or earlier is None or lookups.find_panellist_by_code(former) != panellist:
+    panellist = queries.find_panellist_by_code(code)
+    earlier = queries.find_participant_by_code(former)
+    if panellist is None or earlier is None or queries.find_panellist_by_code(former) != panellist:
         raise NotAllowedError(_("This code does not match any of your answers here: check what you entered."))
-    participant = lookups.find_participant_by_code(code)
+    participant = queries.find_participant_by_code(code)
     if participant == earlier:
         return earlier
     if participant is not None:

@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.foundation.core import downloads, form_pages
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.ballots import forms, queries, validators
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.ballots.views import base, receipts
@@ -19,7 +20,6 @@ from boucle.together.consultations.delphi import feedback as delphi_feedback
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.models import Participant
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
 
 STATEMENT_TYPES = (ItemType.SCALE, ItemType.STATEMENT, ItemType.PROPOSAL)
@@ -31,7 +31,7 @@ STATEMENT_TYPES = (ItemType.SCALE, ItemType.STATEMENT, ItemType.PROPOSAL)
 def answer_item(request: HttpRequest, participant: Participant, code: str, number: int) -> HttpResponseBase:
     """Show an item of the open round and save its answer. A POST redirects to the next unanswered item."""
     try:
-        round_ = validators.require_open_round(lookups.find_open_round(participant.consultation))
+        round_ = validators.require_open_round(consultations_queries.find_open_round(participant.consultation))
     except NotAllowedError as error:
         return base.render_overview(request, participant, code, message=str(error), status=409)
     progress = queries.load_progress(participant, round_)
@@ -125,7 +125,7 @@ def download_receipt(request: HttpRequest, participant: Participant, code: str, 
 @base.participant_required
 def leave_panel(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Let a panellist opt out, after confirmation. Participants who were not invited get a 404."""
-    panellist = lookups.find_panellist_by_code(code)
+    panellist = consultations_queries.find_panellist_by_code(code)
     if panellist is None:
         raise Http404
     consultation = layout.set_page_context(request, participant.consultation)

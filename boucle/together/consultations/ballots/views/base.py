@@ -12,13 +12,13 @@ from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations import rules
 from boucle.together.consultations.ballots import cookies, queries
 from boucle.together.consultations.ballots.actions import answers, participants
 from boucle.together.consultations.enums import Access, Method
 from boucle.together.consultations.models import Consultation, Participant, Round
 from boucle.together.consultations.opinions import queries as opinions_queries
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
 
 View = Callable[..., HttpResponseBase]
@@ -46,20 +46,20 @@ def participant_required(view: View) -> View:
 
 
 def render_already_answered(request: HttpRequest, code: str, *, message: str = "", status: int = 200) -> HttpResponse:
-    panellist = lookups.find_panellist_by_code(code)
+    panellist = consultations_queries.find_panellist_by_code(code)
     assert panellist is not None, "only somebody of the panel has answered by another code"
     consultation = layout.set_page_context(request, panellist.consultation)
     context = {
         "row": consultation,
         "code": code,
         "error_message": message,
-        "round": lookups.find_open_round(consultation),
+        "round": consultations_queries.find_open_round(consultation),
     }
     return render(request, "consultations/participate/answered.html", context, status=status)
 
 
 def render_invalid_code(request: HttpRequest, code: str, message: str) -> HttpResponse:
-    panellist = lookups.find_panellist_by_code(code)
+    panellist = consultations_queries.find_panellist_by_code(code)
     consultation = panellist.consultation if panellist is not None else None
     if consultation is not None:
         layout.set_page_context(request, consultation)
@@ -94,7 +94,7 @@ def render_overview(
 ) -> HttpResponse:
     """Render the participant's overview, with `message` as an error. Pass `progress` if it is already loaded."""
     consultation = layout.set_page_context(request, participant.consultation)
-    round_ = progress.round if progress is not None else lookups.find_open_round(consultation)
+    round_ = progress.round if progress is not None else consultations_queries.find_open_round(consultation)
     if consultation.has_ended:
         round_ = progress = None
     elif progress is None and round_ is not None:

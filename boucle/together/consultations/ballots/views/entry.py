@@ -16,7 +16,8 @@ from boucle.foundation.core import form_pages, page_cache, tokens
 from boucle.foundation.core.errors import ThrottledError
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.together.consultations.actions import rate_limits
+from boucle.together.consultations import actions
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.ballots import codes, cookies, queries
 from boucle.together.consultations.ballots.actions import answers, participants
 from boucle.together.consultations.ballots.views import base
@@ -24,7 +25,6 @@ from boucle.together.consultations.enums import Access, Method
 from boucle.together.consultations.models import Consultation, Group, Participant
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import emails
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
 
 CODE_SIGNER = tokens.TokenSigner("boucle.consultations.join")
@@ -95,7 +95,7 @@ def participant_home(request: HttpRequest, participant: Participant, code: str) 
     If the round has a single, unanswered question, redirect to that question. Show the overview instead if the round
     has an introduction, if statements can be proposed, or if the participant missed the first round.
     """
-    round_ = lookups.find_open_round(participant.consultation)
+    round_ = consultations_queries.find_open_round(participant.consultation)
     if round_ is None or participant.consultation.has_ended or participant.consultation.method == Method.OPINIONS:
         return base.render_overview(request, participant, code)
     if participant.consultation.method == Method.CONSENT:
@@ -138,7 +138,7 @@ def join_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
         return _render_join_form(request, consultation, form)
     if not form.is_valid():
         return _render_join_form(request, consultation, form, status=422)
-    if not rate_limits.consume_join_quota(request):
+    if not actions.consume_join_quota(request):
         form.add_error(None, _("Too many people have joined from your network this hour. Try again in an hour."))
         return _render_join_form(request, consultation, form, status=429)
     try:
@@ -179,7 +179,7 @@ def request_new_link(request: HttpRequest) -> HttpResponseBase:
     """Email a new private link to an invited address. The response is the same whether it is known or not."""
 
     def resend(data: dict[str, Any]) -> None:
-        if not rate_limits.consume_join_quota(request):
+        if not actions.consume_join_quota(request):
             raise ThrottledError(
                 _("Too many links have been requested from your network this hour. Try again in an hour.")
             )
@@ -203,7 +203,7 @@ def merge_codes(request: HttpRequest, code: str) -> HttpResponseBase:
     try:
         participant = participants.merge_codes(code=code, former=submitted)
     except NotAllowedError as error:
-        panellist = lookups.find_panellist_by_code(code)
+        panellist = consultations_queries.find_panellist_by_code(code)
         if panellist is None:
             return page_cache.mark_private(base.render_invalid_code(request, code, str(error)))
         return page_cache.mark_private(base.render_already_answered(request, code, message=str(error), status=422))

@@ -12,13 +12,13 @@ from django.utils.translation import gettext_lazy, ngettext
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import queries
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.ballots.actions import paper
 from boucle.together.consultations.enums import AGREE, DISAGREE, PASS, Access, ItemType
 from boucle.together.consultations.models import Consultation, Item, Round
 from boucle.together.consultations.panel import turnout
 from boucle.together.consultations.panel.views import GroupField
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views.facilitate import layout
 
 VOTE_ALIASES = {
@@ -139,12 +139,12 @@ def parse_paper_answer(item: Item, text: str) -> Any:
 def enter_paper_ballot(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Enter paper ballots one after another."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
-    round_ = lookups.find_open_round(consultation)
+    round_ = queries.find_open_round(consultation)
     if round_ is None:
         return layout.render_page(
             request, consultation, "facilitate/paper", {"form": None}, status=409 if request.method == "POST" else 200
         )
-    items = lookups.list_round_items(round_)
+    items = queries.list_round_items(round_)
     form = PaperBallotForm(form_pages.get_post_data(request), consultation=consultation, items=items)
 
     def save(data: dict[str, Any]) -> str:

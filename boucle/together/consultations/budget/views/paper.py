@@ -23,12 +23,12 @@ from boucle.foundation.core import formatting
 from boucle.foundation.core.columns import fit
 from boucle.foundation.files.forms import SpreadsheetField
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import queries
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.budget import actions, ballot_files, spreadsheets
 from boucle.together.consultations.budget.ballot_files import PaperBallot
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation, Item, PaperImport, Round
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views.facilitate import layout
 
 ADD = "add"
@@ -89,11 +89,11 @@ class BallotImporter(FileImporter):
 
     @cached_property
     def open_round(self) -> Round | None:
-        return lookups.find_open_round(self.consultation)
+        return queries.find_open_round(self.consultation)
 
     @cached_property
     def items(self) -> list[Item]:
-        return lookups.list_round_items(self.open_round) if self.open_round else []
+        return queries.list_round_items(self.open_round) if self.open_round else []
 
     @cached_property
     def earlier(self) -> list[PaperImport]:

@@ -8,12 +8,12 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from boucle.foundation.core import csv_writer
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.budget import presentation, queries, results
 from boucle.together.consultations.decisions.queries import list_outcomes
 from boucle.together.consultations.engine import allocation
 from boucle.together.consultations.enums import BallotType, Method, Stage
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.queries import lookups, public
 from boucle.together.consultations.results import access
 from boucle.together.consultations.setup import rule_text
 from boucle.together.consultations.vote import results as vote_results
@@ -30,8 +30,8 @@ def _build_context(consultation: Consultation) -> dict[str, Any]:
     budget_results = results.compute_budget(consultation)
     context: dict[str, Any] = {
         "row": consultation,
-        "turnout": public.get_public_turnout(consultation),
-        "round": lookups.find_open_round(consultation),
+        "turnout": consultations_queries.get_public_turnout(consultation),
+        "round": consultations_queries.find_open_round(consultation),
         "rule": rule_text.describe_rule(consultation),
         "cast": presentation.format_ballot_count(budget_results),
         "is_few": budget_results.voters < consultation.minimum_cell,

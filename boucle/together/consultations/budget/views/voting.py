@@ -13,13 +13,13 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.core import form_pages, formatting
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import queries
 from boucle.together.consultations.ballots import queries as ballots_queries
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.ballots.views import base
 from boucle.together.consultations.enums import BallotType, Method
 from boucle.together.consultations.models import Consultation, Item, ItemImage, Participant
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
 
 SINGLE_CHOICE = "one"  # a plain vote
@@ -156,7 +156,7 @@ def _parse_points(entered: Any) -> int:
 def fill_ballot(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Save a participant's ballot as a draft or submit it, depending on the button pressed."""
     try:
-        round_ = validators.require_open_round(lookups.find_open_round(participant.consultation))
+        round_ = validators.require_open_round(queries.find_open_round(participant.consultation))
     except NotAllowedError as error:
         return base.render_overview(request, participant, code, message=str(error), status=409)
     progress = ballots_queries.load_progress(participant, round_)

@@ -18,7 +18,7 @@ from boucle.together.consultations.coding import queries
 from boucle.together.consultations.coding.actions import quotes
 from boucle.together.consultations.enums import ItemType, Side
 from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.setup import actions as setup_actions
 
 MAX_LABEL_LENGTH, MAX_DEFINITION_LENGTH, MAX_FACET_LENGTH = 120, 1000, 60
 
@@ -35,7 +35,7 @@ class QuotedPassage:
 
 @transaction.atomic
 def add_code(*, consultation: Consultation, user: User, label: str, definition: str = "", facet: str = "") -> Code:
-    locked = setup_consultation.lock_consultation(consultation)
+    locked = setup_actions.lock_consultation(consultation)
     rules.check_code_answers(locked, user)
     fields = _clean_code_fields(locked, label, definition, facet)
     return Code.objects.create(consultation=locked, created_at=clock.now(), **fields)
@@ -43,7 +43,7 @@ def add_code(*, consultation: Consultation, user: User, label: str, definition: 
 
 @transaction.atomic
 def update_code(*, code: Code, user: User, label: str, definition: str = "", facet: str = "") -> Code:
-    consultation = setup_consultation.lock_consultation(code.consultation)
+    consultation = setup_actions.lock_consultation(code.consultation)
     rules.check_code_answers(consultation, user)
     for name, value in _clean_code_fields(consultation, label, definition, facet, code).items():
         setattr(code, name, value)
@@ -89,7 +89,7 @@ def save_codings(*, consultation: Consultation, user: User, ticks: Mapping[UUID,
     `ticks` maps answer ids to code ids. An empty list of codes marks an answer as read. Raise NotAllowedError for an
     answer that cannot be coded, or for a code from another codebook.
     """
-    locked = setup_consultation.lock_consultation(consultation)
+    locked = setup_actions.lock_consultation(consultation)
     rules.check_code_answers(locked, user)
     if set(ticks) - set(queries.list_codable_answers(locked).filter(pk__in=list(ticks)).values_list("pk", flat=True)):
         raise NotAllowedError(_("This answer cannot be coded: its round is still open, or it is empty."))
@@ -134,7 +134,7 @@ def create_item_from_codes(
         raise NotAllowedError(_("Choose the codes that the item comes from."))
     if any(code.consultation_id != consultation.pk for code in origins):
         raise NotAllowedError(_("This code is not in this codebook."))
-    item = setup_consultation.add_item(
+    item = setup_actions.add_item(
         consultation=consultation, user=user, type=type, text=text, settings=settings, origins=origins
     )
     quotes.copy_theme_quotes(item)
@@ -148,7 +148,7 @@ def set_quotes(*, item: Item, user: User, passages: Iterable[QuotedPassage]) -> 
     The same quotes also appear under the codes that the item derives from, and are reworded or withdrawn there too.
     Raise NotAllowedError if an author did not consent, or a quote is empty or too long.
     """
-    consultation = setup_consultation.lock_consultation(item.consultation)
+    consultation = setup_actions.lock_consultation(item.consultation)
     rules.check_facilitate(consultation, user)
     given = {passage.answer: passage for passage in passages}
     allowed = set(

@@ -19,7 +19,7 @@ from boucle.together.consultations import rules
 from boucle.together.consultations.coding import themes
 from boucle.together.consultations.coding.actions.quotes import clean_quote, set_theme_quote
 from boucle.together.consultations.models import Consultation, Synthesis
-from boucle.together.consultations.setup.actions.consultation import lock_consultation
+from boucle.together.consultations.setup.actions import lock_consultation
 
 
 @transaction.atomic

@@ -14,7 +14,7 @@ from boucle.together.consultations.coding import queries
 from boucle.together.consultations.coding.actions import codebook
 from boucle.together.consultations.engine import passages
 from boucle.together.consultations.models import Answer, Code, Coding, Consultation
-from boucle.together.consultations.setup.actions.consultation import lock_consultation
+from boucle.together.consultations.setup.actions import lock_consultation
 
 
 @transaction.atomic

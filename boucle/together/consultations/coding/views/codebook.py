@@ -25,7 +25,7 @@ from boucle.together.consultations.coding.queries import QuoteCandidate
 from boucle.together.consultations.delphi.labels import format_number, format_share
 from boucle.together.consultations.enums import Method, Side
 from boucle.together.consultations.models import Code, Consultation, Item
-from boucle.together.consultations.setup.actions import team
+from boucle.together.consultations.setup import actions as setup_actions
 from boucle.together.consultations.views.facilitate import layout
 
 
@@ -164,13 +164,13 @@ def _add_or_remove_coder(request: HttpRequest, consultation: Consultation, user:
         email = command["email"]
         message = _("%(email)s may read the answers: an email says how.") % {"email": email}
         form_pages.run_with_message(
-            request, message, lambda: team.add_coder(consultation=consultation, user=user, email=email)
+            request, message, lambda: setup_actions.add_coder(consultation=consultation, user=user, email=email)
         )
         return
     coder = consultation.coders.filter(pk=command["key"]).first()
     if coder is not None:
         message = _("This person can no longer read answers. Their coding is kept.")
-        form_pages.run_with_message(request, message, lambda: team.remove_coder(coder=coder, user=user))
+        form_pages.run_with_message(request, message, lambda: setup_actions.remove_coder(coder=coder, user=user))
 
 
 def _build_agreement_rows(agreement: Any, user: User) -> list[CoderAgreement]:

@@ -9,10 +9,10 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import form_pages, formatting
+from boucle.together.consultations import queries
 from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation, GroupName
 from boucle.together.consultations.opinions import actions, charts, forms, group_names, labels, maps
-from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import access
 from boucle.together.consultations.views.facilitate import layout
 
@@ -77,7 +77,7 @@ def _get_public_map(consultation: Consultation) -> maps.OpinionMap | None:
     if (
         consultation.opened_at is None
         or not access.are_results_public(consultation)
-        or public.count_respondents(consultation) < consultation.minimum_cell
+        or queries.count_respondents(consultation) < consultation.minimum_cell
     ):
         return None
     return maps.get_or_compute_map(consultation)

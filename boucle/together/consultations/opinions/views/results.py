@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from numpy.typing import NDArray
 
 from boucle.foundation.core import csv_writer
+from boucle.together.consultations import queries as consultations_queries
 from boucle.together.consultations.ballots.views import base
 from boucle.together.consultations.engine import bridges, votes
 from boucle.together.consultations.engine.opinions import Why
@@ -18,7 +19,6 @@ from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation, Item, Participant
 from boucle.together.consultations.opinions import charts, group_names, maps, queries, stability_chart
 from boucle.together.consultations.opinions import labels as opinions_labels
-from boucle.together.consultations.queries import lookups, public
 from boucle.together.consultations.results import access
 from boucle.together.consultations.views import layout
 
@@ -42,11 +42,11 @@ def own_map(request: HttpRequest, participant: Participant, code: str) -> HttpRe
 
 
 def _build_context(consultation: Consultation, participant: Participant | None = None) -> dict[str, Any]:
-    turnout = public.get_public_turnout(consultation)
+    turnout = consultations_queries.get_public_turnout(consultation)
     context: dict[str, Any] = {
         "row": consultation,
         "turnout": turnout,
-        "round": lookups.find_open_round(consultation),
+        "round": consultations_queries.find_open_round(consultation),
         "sample_note": opinions_labels.describe_sample(turnout),
     }
     has_enough = turnout.respondents >= consultation.minimum_cell
@@ -130,7 +130,7 @@ def download_map(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 def _get_published_map(request: HttpRequest, reference: str) -> tuple[Consultation, maps.OpinionMap | None]:
     consultation = access.get_published_or_404(request, reference, Method.OPINIONS)
-    access.check_min_respondents(consultation, public.count_respondents(consultation))
+    access.check_min_respondents(consultation, consultations_queries.count_respondents(consultation))
     opinion_map = maps.get_or_compute_map(consultation)
     return consultation, group_names.load_group_names(consultation, opinion_map) if opinion_map is not None else None
 

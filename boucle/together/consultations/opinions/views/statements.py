@@ -13,12 +13,12 @@ from boucle.foundation.core import form_keys, page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.together.consultations.actions import rate_limits
+from boucle.together.consultations import actions as consultations_actions
+from boucle.together.consultations import queries
 from boucle.together.consultations.ballots.views import base
 from boucle.together.consultations.models import Participant, Statement
 from boucle.together.consultations.opinions import actions
 from boucle.together.consultations.opinions.actions import MAX_STATEMENT_LENGTH
-from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
 
 
@@ -39,7 +39,7 @@ def submit_statement(request: HttpRequest, participant: Participant, code: str) 
     template = "consultations/participate/submit_statement.html"
     if request.method != "POST":
         return render(request, template, context)
-    if not rate_limits.consume_statement_quota(request):
+    if not consultations_actions.consume_statement_quota(request):
         message = _("Too many statements have come from your network this hour. Try again in an hour.")
         return render(request, template, context | {"error_message": message}, status=429)
     try:
@@ -62,7 +62,7 @@ def follow_statement(request: HttpRequest, secret: str) -> HttpResponseBase:
     contribution = lifecycle_queries.find_by_secret(secret)
     statement = getattr(contribution, "statement", None)
     consultation = (
-        lookups.select_consultations().filter(pk=statement.consultation_id).first() if statement is not None else None
+        queries.select_consultations().filter(pk=statement.consultation_id).first() if statement is not None else None
     )
     if contribution is None or consultation is None:
         raise Http404

@@ -19,8 +19,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access, Method
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.models.consultation import MIN_CELL_SIZE
-from boucle.together.consultations.setup import decision_rule
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.setup import actions, decision_rule
 from boucle.together.consultations.views.facilitate import layout
 
 METHOD_DESCRIPTIONS = {
@@ -217,10 +216,10 @@ def _get_initial_from_query(request: HttpRequest) -> dict[str, str]:
 
 def _create_from_form(territory: Territory, user: User, data: dict[str, Any]) -> Consultation:
     data["is_anonymous"] = data.pop("anonymity") == "yes"
-    created = setup_consultation.create_consultation(territory=territory, user=user, **data)
+    created = actions.create_consultation(territory=territory, user=user, **data)
     if created.is_fast:
         rule = {**decision_rule.DEFAULT_RULES[Method(data["method"])], "stop": {"rounds_at_most": 2}}
-        setup_consultation.update_rule(consultation=created, user=user, rule=rule)
+        actions.update_rule(consultation=created, user=user, rule=rule)
     return created
 
 
@@ -228,7 +227,7 @@ def _create_from_form(territory: Territory, user: User, data: dict[str, Any]) ->
 def edit_settings(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Edit a consultation's settings before its first round."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
-    settings = forms.model_to_dict(consultation, setup_consultation.EDITABLE_SETTINGS)
+    settings = forms.model_to_dict(consultation, actions.EDITABLE_SETTINGS)
     initial = {"title": consultation.contribution.title, "text": consultation.contribution.text, **settings}
     form = SettingsForm(form_pages.get_post_data(request), initial=initial)
     return layout.form_page(
@@ -236,6 +235,6 @@ def edit_settings(request: MemberRequest, reference: str) -> HttpResponseBase:
         consultation,
         "facilitate/settings",
         form,
-        save=lambda data: setup_consultation.update_settings(consultation=consultation, user=user, **data),
+        save=lambda data: actions.update_settings(consultation=consultation, user=user, **data),
         next_route="facilitate",
     )

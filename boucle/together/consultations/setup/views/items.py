@@ -21,8 +21,7 @@ from boucle.together.consultations.budget import actions as budget_actions
 from boucle.together.consultations.budget import queries as budget_queries
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation, Item, RoundItem
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
-from boucle.together.consultations.setup.actions import items
+from boucle.together.consultations.setup import actions
 from boucle.together.consultations.views.facilitate import layout
 
 ITEM_TYPES_BY_METHOD: dict[Method, tuple[ItemType, ...]] = {
@@ -218,9 +217,9 @@ def _save_item(consultation: Consultation, user: User, form: ItemForm, item: Ite
     elif form.type == ItemType.OPTION:
         del fields["settings"]  # the address is unchanged, so keep any imported coordinates
     if item is None:
-        item = setup_consultation.add_item(consultation=consultation, user=user, type=form.type, **fields)
+        item = actions.add_item(consultation=consultation, user=user, type=form.type, **fields)
     else:
-        setup_consultation.update_item(item=item, user=user, **fields)
+        actions.update_item(item=item, user=user, **fields)
     if image := form.cleaned_data.get("image"):
         budget_actions.save_image(item=item, content=image.image)
 
@@ -281,9 +280,9 @@ def _format_import_counts(created: int, duplicates: int) -> str:
 
 def _import_from_form(
     consultation: Consultation, user: Any, type_: ItemType, form: ImportItemsForm
-) -> items.ImportResult:
+) -> actions.ImportResult:
     settings: dict[str, Any] = {"scale": consultation.rule.get("scale", [1, 9])} if type_ == ItemType.SCALE else {}
-    return items.import_items(
+    return actions.import_items(
         consultation=consultation, user=user, type=type_, lines=form.cleaned_data["lines"], settings=settings
     )
 
@@ -316,7 +315,7 @@ def delete_item(request: MemberRequest, reference: str, number: int) -> HttpResp
     """Delete an item that has not been asked yet."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     item = get_object_or_404(_list_items(consultation), number=number)
-    form_pages.run_with_message(request, _("Removed."), lambda: setup_consultation.delete_item(item=item, user=user))
+    form_pages.run_with_message(request, _("Removed."), lambda: actions.delete_item(item=item, user=user))
     return layout.redirect_to_route("items", consultation)
 
 
@@ -327,6 +326,6 @@ def move_item(request: MemberRequest, reference: str, number: int) -> HttpRespon
     item = get_object_or_404(_list_items(consultation), number=number)
     is_up = ItemCommandForm.parse(request)["way"] == "up"
     form_pages.run_with_message(
-        request, _("The order has changed."), lambda: items.move_item(item=item, user=user, is_up=is_up)
+        request, _("The order has changed."), lambda: actions.move_item(item=item, user=user, is_up=is_up)
     )
     return layout.redirect_to_route("items", consultation)

@@ -14,8 +14,7 @@ from boucle.foundation.accounts.views.current_user import MemberRequest, member_
 from boucle.foundation.core import form_pages
 from boucle.together.consultations.enums import BallotType, Method
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.setup import rule_text
-from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.setup import actions, rule_text
 from boucle.together.consultations.views.facilitate import layout
 
 Rule = dict[str, Any]
@@ -278,4 +277,4 @@ def edit_rule(request: MemberRequest, reference: str) -> HttpResponseBase:
 
 def _update_rule_from_form(consultation: Consultation, user: Any, json_form: RuleJSONForm, form: RuleForm) -> None:
     rule = json_form.cleaned_data["letter"] if json_form.is_bound else form.build_rule()
-    setup_consultation.update_rule(consultation=consultation, user=user, rule=rule)
+    actions.update_rule(consultation=consultation, user=user, rule=rule)

@@ -10,7 +10,7 @@ from boucle.foundation.core import form_keys, form_pages
 from boucle.foundation.core.fields import IdField, LineField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.together.consultations import rules
-from boucle.together.consultations.setup.actions import duplicate, team
+from boucle.together.consultations.setup import actions
 from boucle.together.consultations.views.facilitate import layout
 
 
@@ -24,7 +24,7 @@ def copy_consultation(request: MemberRequest, reference: str) -> HttpResponseBas
     """Copy a consultation into a new draft, without its people or answers."""
     source, user = layout.get_facilitated_or_404(request, reference)
     form_key = form_keys.derive(form_keys.read(request.POST), source.pk)  # one page offers to copy each
-    copy = duplicate.copy_consultation(source=source, user=user, form_key=form_key)
+    copy = actions.copy_consultation(source=source, user=user, form_key=form_key)
     messages.success(request, _("The copy is created, without the people and their answers."))
     return layout.redirect_to_route("settings", copy)
 
@@ -37,13 +37,13 @@ def edit_team(request: MemberRequest, reference: str) -> HttpResponseBase:
     if data["remove"] is not None:
         coder = get_object_or_404(consultation.coders, pk=data["remove"])
         message = _("This person is no longer a co-facilitator.")
-        form_pages.run_with_message(request, message, lambda: team.remove_coder(coder=coder, user=user))
+        form_pages.run_with_message(request, message, lambda: actions.remove_coder(coder=coder, user=user))
     else:
         email = data["email"]
         form_pages.run_with_message(
             request,
             _("%(email)s is a co-facilitator. An email with the link to this page is queued.") % {"email": email},
-            lambda: team.add_coder(consultation=consultation, user=user, email=email, is_facilitator=True),
+            lambda: actions.add_coder(consultation=consultation, user=user, email=email, is_facilitator=True),
         )
     is_still_allowed = rules.can_facilitate(consultation, user)
     return layout.redirect_to_route("facilitate", consultation) if is_still_allowed else redirect("site:home")

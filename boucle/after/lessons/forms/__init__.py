@@ -1,1 +1,0 @@
-"""Form building blocks for testimonies and lessons."""

@@ -1,1 +1,0 @@
-"""Queries on testimonies and lessons."""

@@ -1,1 +1,0 @@
-"""Shared forms of the library."""

@@ -1,1 +1,0 @@
-"""Shared view code of the library app."""

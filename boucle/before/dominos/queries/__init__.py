@@ -1,1 +1,0 @@
-"""Shared formatting of times, amounts, and inventory values with their sources."""

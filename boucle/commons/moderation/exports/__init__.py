@@ -1,1 +1,0 @@
-"""Moderation exports. Exporting rows that are not public requires the export right."""

@@ -1,1 +1,0 @@
-"""Forms of referents and coordinators."""

@@ -1,1 +1,0 @@
-"""File import views."""

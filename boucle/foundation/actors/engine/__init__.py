@@ -1,1 +1,0 @@
-"""Compute which actors match, without database access."""

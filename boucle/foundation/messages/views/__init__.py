@@ -1,1 +1,0 @@
-"""Subscription views and the demo mailbox."""

@@ -1,1 +1,0 @@
-"""The open-data page, its downloads, the catalogue and the iframes."""

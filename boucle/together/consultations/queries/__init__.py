@@ -1,1 +1,0 @@
-"""Consultation queries. To preserve anonymity, none of them joins a participant to a panellist."""

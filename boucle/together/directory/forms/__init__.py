@@ -1,1 +1,0 @@
-"""Directory forms: an actor's profile, and requests to other actors."""

@@ -1,1 +1,0 @@
-"""Directory queries: the list, actors' pages and the network chart."""
