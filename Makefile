@@ -10,7 +10,7 @@ COMPILE := $(BIN)/pip-compile --quiet --strip-extras --allow-unsafe --generate-h
 # Keep bytecode caching on: the test suite starts about a hundred processes, and each would recompile everything.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: demo test test-slow test-all tiers check install lock translations screenshots
+.PHONY: demo test test-slow test-all check install lock translations screenshots
 
 # $(1) is a lock file. pip installs uv, which installs the rest; pip takes over where uv fails.
 # uv is then removed, because it weighs 39 MB.
@@ -54,10 +54,6 @@ test-slow: install
 
 test-all: install
 	@ALL=1 BIN=$(BIN) sh tests/run.sh all
-
-# Time the tests and rewrite tests/slow.txt. Run it when `make test` nears ten minutes.
-tiers: install
-	@$(BIN)/python -m pytest -q -n auto -m 'not browser and not shared and not exhaustive' --sort-tiers
 
 check: install
 	@BIN=$(BIN) sh tests/check.sh

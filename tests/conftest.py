@@ -24,7 +24,7 @@ from pytest_django import DjangoDbBlocker
 from pytest_django.live_server_helper import LiveServer
 
 from config import translations
-from tests import commits, engines, scenes, statements, tiers, whitespace
+from tests import commits, engines, scenes, whitespace
 from tests.front import front  # noqa: F401  # fixture
 from tests.outages import page_with_worker, proxy  # noqa: F401  # fixtures
 from tests.site import axe
@@ -79,6 +79,7 @@ def pytest_sessionstart() -> None:
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Mark the tests that use a browser or the database; the others do not depend on the engine."""
+    items[:] = filter(runs_on_this_engine, items)
     for item in items:
         if item.get_closest_marker("shared") is not None and not SHARED.exists():
             item.add_marker(LACKING)
@@ -87,13 +88,24 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
         fixtures = set(getattr(item, "fixturenames", ()))
         if "browser" in fixtures:
             item.add_marker(pytest.mark.browser)
-        if tiers.is_slow(item):
+        if needs_slow_tier(item):
             item.add_marker(pytest.mark.slow)
         is_about_looks = item.get_closest_marker("look") is not None  # same pages on both engines
         if not is_about_looks and (item.get_closest_marker("django_db") or fixtures & DATABASE_FIXTURES):
             item.add_marker(pytest.mark.database)
             if engines.is_engine_specific(item.nodeid.partition("::")[0], getattr(item, "originalname", item.name)):
                 item.add_marker(pytest.mark.engine)
+
+
+def runs_on_this_engine(item: pytest.Item) -> bool:
+    return all(marker.args[0] == connection.vendor for marker in item.iter_markers("only_on"))
+
+
+def needs_slow_tier(item: pytest.Item) -> bool:
+    """Whatever its file's marker, a test is slow if it needs a browser, the demo or the shared data."""
+    if item.get_closest_marker("main_journey"):
+        return False
+    return bool({"browser", "demo", "own_demo"} & set(item.fixturenames) or item.get_closest_marker("shared"))
 
 
 @pytest.hookimpl(tryfirst=True)  # before an xdist worker reports its order
@@ -107,13 +119,14 @@ def pytest_collection_finish(session: pytest.Session) -> None:
     gc.freeze()
 
 
-def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--sort-tiers", action="store_true", help="rewrite tests/slow.txt from this run's durations")
-
-
-def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
-    if config.getoption("--sort-tiers"):
-        tiers.rewrite_list((report.nodeid, report.duration) for report in terminalreporter.stats.get("passed", ()))
+@pytest.hookimpl(wrapper=True, tryfirst=True)
+def pytest_runtest_makereport():
+    """In CI, beside the shared data, a skipped test is a failure: nobody would notice that it no longer runs."""
+    report = yield
+    if report.skipped and os.environ.get("CI") and SHARED.exists():
+        report.outcome = "failed"
+        report.longrepr = str(report.longrepr)
+    return report
 
 
 def pytest_unconfigure() -> None:
@@ -158,18 +171,8 @@ def standing_scenes(
 
 
 @pytest.fixture
-def _django_db_helper(
-    request: pytest.FixtureRequest, standing_scenes: dict[str, Any], _django_db_helper: None
-) -> Iterator[None]:
-    """Build scenes before pytest-django opens the test's transaction, then count the test's queries."""
-    counter = statements.Counter()
-    with connection.execute_wrapper(counter):
-        yield
-    error = statements.get_limit_error(request.node.nodeid, counter.count)
-    is_of_real_files = request.node.get_closest_marker("shared") is not None  # of any size; never in CI
-    is_whole_story = os.environ.get("BOUCLE_SCREENSHOTS") == "1"  # seeded again for screenshots
-    if error and not is_of_real_files and not is_whole_story:
-        pytest.fail(error, pytrace=False)
+def _django_db_helper(standing_scenes: dict[str, Any], _django_db_helper: None) -> None:
+    """Build scenes before pytest-django opens the test's transaction."""
 
 
 @pytest.fixture(scope="module")

@@ -22,10 +22,13 @@ SQL_OF_OUR_OWN = {
     "boucle/foundation/accounts": ("tests/foundation/accounts/test_routing.py",),
     "boucle/foundation/core": ("tests/foundation/core/test_rows.py",),
     "boucle/foundation/live": ("tests/foundation/live/",),
-    "boucle/foundation/open_items": ("tests/during/crisis/test_item_table.py",),
+    "boucle/foundation/open_items": ("tests/during/crisis/open_items/test_item_table.py",),
     "boucle/foundation/personal_data": ("tests/foundation/personal_data/test_canary.py",),
     "boucle/foundation/server": ("tests/foundation/server/",),
-    "boucle/foundation/sms": ("tests/foundation/sms/test_queue.py", "tests/during/crisis/subscribers/test_sending.py"),
+    "boucle/foundation/sms": (
+        "tests/foundation/sms/test_queue.py",
+        "tests/during/crisis/alerts/subscribers/test_sending.py",
+    ),
     "boucle/foundation/territories": ("tests/foundation/territories/",),
     "boucle/standby/copies": ("tests/standby/test_outage.py",),
     "boucle/standby/journals": ("tests/standby/test_outage.py",),
@@ -40,7 +43,7 @@ END_TO_END = (
     "tests/site/test_planted_secrets.py",
     "tests/journeys/test_kill.py",
 )
-PATTERNS = ("tests/during/crisis/test_log_pages.py",)  # each engine has its own regular expressions
+PATTERNS = ("tests/during/crisis/log/test_log_pages.py",)  # each engine has its own regular expressions
 WRITTEN_SQL = re.compile(r"connection\.vendor|\.execute(many)?\(|RawSQL|\.raw\(")
 # Source text that reveals a test of constraints, threads or real transactions.
 ABOUT_THE_ENGINE = re.compile(r"IntegrityError|DatabaseError|OperationalError|Thread|run_concurrently|transaction=True")

@@ -17,6 +17,7 @@ POSTGRES_USER_IDS = ("postgres", "nobody")  # the server's user when the tests r
 # Tests kill our own processes, never the server, so unsynced writes are safe.
 WITHOUT_DISK = ("fsync=off", "full_page_writes=off", "synchronous_commit=off")
 LIMITS = ("max_connections=80", "max_locks_per_transaction=256")  # two tests may each restore every table at once
+POOLER = Path(sys.prefix) / "pgbouncer" / "root"  # see run.sh
 
 
 def binaries() -> Path:
@@ -90,7 +91,9 @@ def pooler(socket_folder: str, port: int) -> Iterator[int]:
             f"[databases]\n* = host={socket_folder} user=boucle\n[pgbouncer]\nlisten_addr = 127.0.0.1\n"
             f"listen_port = {port}\nunix_socket_dir =\nauth_type = any\npool_mode = transaction\n"
         )
-        command = as_server_user([str(shutil.which("pgbouncer", path="/usr/sbin:/usr/bin")), "pooler.ini"], folder)
+        for file in (POOLER / "usr/sbin/pgbouncer", *POOLER.glob("usr/lib/*/*.so*")):
+            shutil.copy(file, folder)  # the server's user may not read the checkout
+        command = as_server_user(["env", f"LD_LIBRARY_PATH={folder}", "./pgbouncer", "pooler.ini"], folder)
         with subprocess.Popen(command, cwd=folder, stderr=subprocess.PIPE, text=True) as process:
             try:
                 assert process.stderr and any("process up" in line for line in process.stderr)

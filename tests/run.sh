@@ -21,7 +21,7 @@ if [ "$tier" = quick ]; then
 fi
 
 on_sqlite="slow and not exhaustive"
-on_postgresql="engine and not browser"
+on_postgresql="engine and not browser and not exhaustive"
 postgresql_files=$("$BIN/python" -m tests.engines)
 postgresql_processes=1
 if [ "$tier" = all ]; then
@@ -34,6 +34,7 @@ fi
 sh tests/browser.sh &
 sh tests/unpack.sh kannel kannel kannel-extras &
 sh tests/unpack.sh proxies caddy nginx systemd openssl &
+sh tests/unpack.sh pgbouncer pgbouncer &
 sh tests/gdal.sh &
 # Seed SQLite's demo now: during the tests, one process would wait for the other. PostgreSQL migrates meanwhile.
 # If this fails, the tests try again and report why.

@@ -59,7 +59,7 @@ from boucle.together.workshops.meeting import actions as meeting_actions
 from boucle.together.workshops.people import actions as people_actions
 from boucle.together.workshops.people import emails as workshop_emails
 from boucle.together.workshops.steps.actions import workshop
-from tests.during.crisis.alerts_helpers import draft
+from tests.during.crisis.alerts.alerts_helpers import draft
 from tests.factories import accounts as accounts_factories
 from tests.factories import consultations, tasks
 from tests.factories import initiatives as initiatives_factories

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from tests.before.plans.activation_journey_helpers import sign_in
 from tests.conftest import open_page
-from tests.during.crisis.news.helpers import INSIDE, build_flood, find, route
+from tests.during.crisis.people.news.helpers import INSIDE, build_flood, find, route
 from tests.site import axe
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -17,7 +17,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from tests.conftest import open_page
-from tests.during.crisis.alert_files_helpers import SCHEMA
+from tests.during.crisis.alerts.alert_files_helpers import SCHEMA
 from tests.journeys.links_helpers import sign_in
 from tests.site import axe
 

@@ -10,7 +10,7 @@ from boucle.during.cases.models import Case
 from boucle.foundation.territories.addresses import actions as addresses_actions
 from tests.before.plans.activation_journey_helpers import sign_in
 from tests.conftest import SHARED, open_page
-from tests.during.crisis.subscribers.helpers import work
+from tests.during.crisis.alerts.subscribers.helpers import work
 from tests.factories import accounts, address_towns, rooms, situations, spellings, territories
 from tests.foundation.offline.journey_helpers import wait_until_saved
 from tests.site import axe

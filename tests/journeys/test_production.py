@@ -19,14 +19,14 @@ from boucle.during.crisis.enums import AlertChannel
 from boucle.foundation.server import deployment
 from boucle.foundation.territories.models import Territory
 from tests import proxies
-from tests.during.crisis.alerts_helpers import LOUD, draft
+from tests.during.crisis.alerts.alerts_helpers import LOUD, draft
 from tests.factories import accounts, situations, territories
 from tests.foundation.server.serve_helpers import free_port, wait_for
 
 pytestmark = [
     pytest.mark.slow,
     pytest.mark.django_db(transaction=True),
-    pytest.mark.skipif(connection.vendor != "sqlite", reason="the files are the same for both databases"),
+    pytest.mark.only_on("sqlite", reason="the files are the same for both databases"),
     pytest.mark.skipif(not proxies.ROOT.exists() and not os.environ.get("CI"), reason="run make test-slow first"),
 ]
 SECRET = "a-private-key"

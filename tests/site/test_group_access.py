@@ -35,7 +35,7 @@ from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
-from tests.during.crisis.loans import valley
+from tests.during.crisis.neighbour_sites import valley
 from tests.factories import (
     accounts,
     contributions,

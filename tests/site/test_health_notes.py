@@ -28,9 +28,9 @@ from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories import actions as territories_actions
 from boucle.site.access import routes
 from tests import scenes
-from tests.during.crisis.observations_helpers import send
 from tests.during.crisis.people import town
 from tests.during.crisis.people.live_list_helpers import register
+from tests.during.crisis.signals.observations_helpers import send
 from tests.factories import accounts, contributions, mutual_aid, rooms, situations
 from tests.factories.news import record_call
 from tests.site import access_helpers

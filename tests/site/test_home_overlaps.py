@@ -11,7 +11,7 @@ from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
-from tests.during.crisis import alerts_helpers
+from tests.during.crisis.alerts import alerts_helpers
 from tests.factories import accounts, contributions, situations
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main

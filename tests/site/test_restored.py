@@ -23,8 +23,8 @@ from boucle.foundation.server.backups import dump, restore
 from boucle.foundation.server.queries import stored_settings
 from boucle.site.access import routes
 from tests import scenes
+from tests.during.crisis.orders.public_orders import ask, end, give, post, read
 from tests.during.crisis.people import town
-from tests.during.crisis.public_orders import ask, end, give, post, read
 from tests.factories import rooms, territories
 from tests.foundation.personal_data import canary
 

@@ -11,7 +11,7 @@ from boucle.foundation.server.queries.static_copy import diagnose_static_copy
 from boucle.foundation.territories import actions as territories_actions
 from boucle.site.static_copy import exports, folder, jobs, queries
 from tests import scenes
-from tests.during.crisis.alerts_helpers import LOUD, send, write
+from tests.during.crisis.alerts.alerts_helpers import LOUD, send, write
 from tests.factories import contributions, rooms
 
 

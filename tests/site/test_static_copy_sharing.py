@@ -14,7 +14,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.site.static_copy import engine, exports, sharing
 from boucle.site.static_copy.crawler import Crawler
 from tests import scenes
-from tests.during.crisis.alerts_helpers import LOUD, send
+from tests.during.crisis.alerts.alerts_helpers import LOUD, send
 from tests.factories import addresses, contributions, initiatives, rooms
 
 SHARED = "Cette page couvre tout le territoire"

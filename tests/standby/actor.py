@@ -60,8 +60,8 @@ from boucle.standby.journals.actions import conflicts, receive
 from boucle.standby.laptop import state
 from boucle.standby.models import Conflict, StandbyError
 from boucle.standby.pairing import actions as pairing
-from tests.during.crisis.alerts_helpers import draft as alert_draft
-from tests.during.crisis.subscribers.helpers import subscribe
+from tests.during.crisis.alerts.alerts_helpers import draft as alert_draft
+from tests.during.crisis.alerts.subscribers.helpers import subscribe
 from tests.factories import addresses, contributions, mutual_aid, open_items, rooms, stored_addresses
 
 SUBSCRIBERS = ("+33639980001", "+33639980002")

@@ -19,7 +19,7 @@ from boucle.standby.journals import changes
 from boucle.standby.journals.actions import reconcile
 from boucle.standby.journals.actions.rows import Merge
 from tests import scenes
-from tests.during.crisis.subscribers.helpers import subscribe
+from tests.during.crisis.alerts.subscribers.helpers import subscribe
 from tests.factories import address_towns, rooms
 
 pytestmark = pytest.mark.slow

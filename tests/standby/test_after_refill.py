@@ -6,7 +6,6 @@ from datetime import timedelta
 from uuid import uuid4
 
 import pytest
-from django.db import connection
 from django.urls import reverse
 
 from boucle.during.cases.actions.picks import Pick
@@ -83,7 +82,7 @@ def test_an_arrival_picked_on_both_sides_counts_once(crew, was_apart, present):
     assert (Shelter.objects.get().occupancy, case.status, case.headcount) == (present, CaseStatus.HELP, 4)
 
 
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="the laptop runs on SQLite")
+@pytest.mark.only_on("sqlite", reason="the laptop runs on SQLite")
 def test_a_row_that_the_site_changed_updates_the_laptops_open_items(crew):
     entries.create_entry(room=crew.room, draft=entries.EntryDraft("Où est le car ?", kind=EntryKind.QUESTION))
     open_items_actions.rebuild()

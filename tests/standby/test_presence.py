@@ -7,7 +7,7 @@ import pytest
 from boucle.foundation.core import clock
 from boucle.standby.models import Laptop
 from tests import scenes
-from tests.during.crisis.observations_helpers import send
+from tests.during.crisis.signals.observations_helpers import send
 from tests.factories import rooms
 
 

@@ -27,8 +27,8 @@ from boucle.foundation.personal_data.actions.erasure import erase_person, finish
 from boucle.foundation.personal_data.queries import find_person
 from boucle.foundation.sms.models import OutgoingSms
 from tests import scenes
+from tests.during.crisis.orders.evacuation_helpers import say
 from tests.during.crisis.people import town
-from tests.during.crisis.people.evacuation_helpers import say
 from tests.factories import recovery as factory
 from tests.factories.recovery import submit
 from tests.foundation.personal_data import canary

@@ -21,7 +21,7 @@ from tests.factories import accounts, contributions, plan_pages
 from tests.factories.documents import archive, docx, odt, paragraph, table
 
 CASES = Path(__file__).parents[4] / "shared" / "data" / "cases" / "round4"
-needs_cases = pytest.mark.skipif(not CASES.exists(), reason="the shared files are absent")
+needs_cases = pytest.mark.shared
 pytestmark = pytest.mark.django_db
 
 

@@ -115,7 +115,6 @@ def test_a_chronology_becomes_injects_once(client: Client, scenario: Scenario) -
 
 
 @pytest.mark.shared
-@pytest.mark.skipif(not CHRONOLOGIES.exists(), reason="the public chronologies are not here")
 def test_the_flood_of_the_vesdre_is_played_in_two_hours(scenario: Scenario) -> None:
     importer = chronologies.ChronologyImporter(scenario, plans.manager(scenario.plan))
     with (CHRONOLOGIES / "vesdre-2021.csv").open("rb") as file:

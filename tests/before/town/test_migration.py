@@ -5,7 +5,6 @@ from contextlib import closing
 from datetime import date
 
 import pytest
-from django.db import connection
 
 from boucle.before.town.models import HazardZone, Holder, Refuge, Role
 from boucle.before.town.review import queries
@@ -16,7 +15,7 @@ from tests.foundation.server.released_backups_helpers import BY_SQLITE
 pytestmark = [
     pytest.mark.exhaustive,  # it runs every migration; CI checks the released demos' names and numbers
     pytest.mark.django_db(transaction=True),
-    pytest.mark.skipif(connection.vendor != "sqlite", reason="uses its own SQLite file"),
+    pytest.mark.only_on("sqlite", reason="uses its own SQLite file"),
 ]
 
 

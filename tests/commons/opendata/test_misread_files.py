@@ -1,7 +1,6 @@
 """Ordinary lists that were once misread without a word."""
 
 import io
-import os
 
 import pytest
 import xlsxwriter
@@ -24,7 +23,7 @@ from tests.factories import accounts
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 
 CASES = SHARED / "cases" / "files"
-needs_cases = pytest.mark.skipif(not CASES.exists() and not os.environ.get("CI"), reason="the shared data is absent")
+needs_cases = pytest.mark.shared
 
 
 @scenes.scene

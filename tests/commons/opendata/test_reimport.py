@@ -132,7 +132,7 @@ def test_an_export_is_fully_reimported_into_an_empty_site(bron: Territory, expor
     assert list(made) == before
 
 
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL reads a small table whole, whatever its indexes")
+@pytest.mark.only_on("sqlite", reason="PostgreSQL reads a small table whole, whatever its indexes")
 def test_what_is_already_there_is_found_without_reading_every_fiche(bron: Territory) -> None:
     run = read(bron, LIST)
     rows = [drafts.build_draft(cells, run.mapping) for cells in run.rows.values_list("cells", flat=True)]

@@ -1,7 +1,6 @@
 """`boucle recompute matching` reads each cell as written, or says that it cannot."""
 
 import json
-import os
 
 import pytest
 from django.core.management import CommandError, call_command
@@ -9,7 +8,7 @@ from django.core.management import CommandError, call_command
 from tests.commons.opendata.conftest import SHARED
 
 CASES = SHARED / "cases" / "files" / "13-matching"
-pytestmark = pytest.mark.skipif(not CASES.exists() and not os.environ.get("CI"), reason="the shared data is absent")
+pytestmark = pytest.mark.shared
 PAIRS = {"n1": "o1", "n2": "o2", "n3": "o3", "n4": "o1", "n5": "o4"}
 
 

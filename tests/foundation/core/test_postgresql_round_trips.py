@@ -11,7 +11,7 @@ from boucle.foundation.live.models import Channel
 
 pytestmark = [
     pytest.mark.django_db(transaction=True),
-    pytest.mark.skipif(connection.vendor != "postgresql", reason="SQLite has no NOTIFY or server-side statements"),
+    pytest.mark.only_on("postgresql", reason="SQLite has no NOTIFY or server-side statements"),
 ]
 
 

@@ -6,7 +6,7 @@ from django.db import connection
 from boucle.foundation.core import wakeup
 
 
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL notifies after the commit")
+@pytest.mark.only_on("sqlite", reason="PostgreSQL notifies after the commit")
 def test_the_worker_looks_again_while_a_written_commit_waits_for_the_disk(tmp_path, monkeypatch):
     monkeypatch.setitem(connection.settings_dict, "NAME", tmp_path / "db")
     monkeypatch.setattr(wakeup, "MAX_SYNC_SECONDS", 600)

@@ -162,6 +162,7 @@ def test_evaluate_names_what_is_wrong_with_a_file(tmp_path: Path, content: bytes
         run_danger("evaluate", tmp_path / "test.csv")
 
 
+@pytest.mark.exhaustive
 @pytest.mark.skipif("DANGER_MODEL" not in os.environ, reason="DANGER_MODEL names no folder with the real model")
 def test_the_real_model_understands_four_languages() -> None:
     run_danger("fetch", "--from", os.environ["DANGER_MODEL"])

@@ -14,7 +14,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.offline import queries
 from boucle.foundation.tasks import actions as tasks_actions
 from tests.before.plans.entries_journey_helpers import sign_in
-from tests.during.crisis.offline_helpers import import_entries
+from tests.during.crisis.log.offline_helpers import import_entries
 from tests.factories import rooms
 from tests.factories.rooms import Crew
 from tests.foundation.offline.journey_helpers import STORED, restore, wait_for, wait_for_banner, wait_until_saved

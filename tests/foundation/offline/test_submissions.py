@@ -84,7 +84,7 @@ def test_the_urls_of_earlier_service_workers_serve_the_only_one(client: Client) 
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="only SQLite has one write lock")
+@pytest.mark.only_on("sqlite", reason="only SQLite has one write lock")
 @pytest.mark.parametrize(("status", "is_kept"), [(200, True), (422, True), (503, False)])
 def test_the_write_lock_is_taken_at_the_first_write(status, is_kept):
     def apply():
@@ -99,7 +99,7 @@ def test_the_write_lock_is_taken_at_the_first_write(status, is_kept):
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="only SQLite has one write lock")
+@pytest.mark.only_on("sqlite", reason="only SQLite has one write lock")
 def test_an_action_still_reads_under_the_lock_even_after_the_commit():
     is_locked = []
 

@@ -45,7 +45,7 @@ from boucle.together.consultations.surveys import actions as surveys_actions
 from boucle.together.directory.mapping import actions as mapping_actions
 from boucle.together.workshops.lab import actions as lab_actions
 from boucle.together.workshops.people import actions as people_actions
-from tests.during.crisis.shelters_helpers import arrive, open_typed
+from tests.during.crisis.shelters.shelters_helpers import arrive, open_typed
 from tests.factories import accounts, consultations, contributions, mutual_aid, plan_entries, plans, recovery, workshops
 from tests.factories.lesson_pages import client_for
 from tests.factories.news import record_call

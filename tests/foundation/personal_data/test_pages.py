@@ -26,7 +26,7 @@ from boucle.foundation.personal_data.models import Access
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 from tests import scenes
-from tests.during.crisis.people.evacuation_helpers import say
+from tests.during.crisis.orders.evacuation_helpers import say
 from tests.factories import accounts, contributions, rooms, tasks
 from tests.factories.lesson_pages import client_for
 from tests.foundation.personal_data import canary

@@ -15,7 +15,7 @@ from boucle.foundation.server.backups import staging
 from boucle.foundation.server.queries import diagnostics
 from tests import tables
 
-pytestmark = pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL runs the migrations")
+pytestmark = pytest.mark.only_on("sqlite", reason="PostgreSQL runs the migrations")
 
 
 @pytest.mark.slow

@@ -68,7 +68,7 @@ ADDED = {"django_migrations", "django_content_type", "auth_permission"}  # to, b
 ADDED |= {"live_event"}  # open pages are told that an order's streets were read
 RESTORE_NOTICES = {stored_settings.RESTORED_TO, stored_settings.UNCHECKED_SINCE, stored_settings.LOST_PERIOD}
 MIGRATING_CODE = (*databases.MIGRATIONS, "boucle/foundation/server/backups/staging.py")
-ONCE = pytest.mark.skipif(connection.vendor != "sqlite", reason="uses its own SQLite files, whichever the engine")
+ONCE = pytest.mark.only_on("sqlite", reason="uses its own SQLite files, whichever the engine")
 
 
 @pytest.fixture(autouse=True)

@@ -1,6 +1,5 @@
 """Servers that share one PostgreSQL database."""
 
-import shutil
 from datetime import timedelta
 from io import StringIO
 
@@ -19,7 +18,7 @@ from config import environment
 from tests import postgresql
 from tests.journeys.servers import free_port
 
-on_postgresql = pytest.mark.skipif(connection.vendor != "postgresql", reason="SQLite serves one machine")
+on_postgresql = pytest.mark.only_on("postgresql", reason="SQLite serves one machine")
 
 
 def test_a_url_may_list_several_hosts(monkeypatch, tmp_path):
@@ -65,7 +64,7 @@ def test_a_basemap_and_its_removal_reach_the_other_server(db, settings, tmp_path
 
 
 @on_postgresql
-@pytest.mark.skipif(not shutil.which("pgbouncer", path="/usr/sbin:/usr/bin"), reason="PgBouncer is not installed")
+@pytest.mark.skipif(not postgresql.POOLER.exists(), reason="run make test-slow first")
 def test_server_side_cursors_are_off_behind_pgbouncer_only(db):
     own = connection.settings_dict
     assert not own["DISABLE_SERVER_SIDE_CURSORS"]

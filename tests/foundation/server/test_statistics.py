@@ -13,7 +13,7 @@ from tests.factories import contributions
 pytestmark = pytest.mark.django_db
 
 
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL keeps its statistics by itself")
+@pytest.mark.only_on("sqlite", reason="PostgreSQL keeps its statistics by itself")
 def test_pending_rows_are_found_through_their_index() -> None:
     for _ in range(3):
         contributions.contribution(State.PUBLISHED)
@@ -23,7 +23,7 @@ def test_pending_rows_are_found_through_their_index() -> None:
     assert "contribution_proposed" in plan
 
 
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL keeps its statistics by itself")
+@pytest.mark.only_on("sqlite", reason="PostgreSQL keeps its statistics by itself")
 def test_a_small_table_that_fills_up_is_analysed_again_for_every_connection() -> None:
     def read(sql):
         return connection.cursor().execute(sql).fetchone()[0]

@@ -15,7 +15,6 @@ from boucle.foundation.territories.engine.places import Place
 SHARED = Path(__file__).parents[4] / "shared" / "data"
 shared = [
     pytest.mark.shared,
-    pytest.mark.skipif(not SHARED.exists(), reason="the folder of shared data is not beside the project"),
 ]
 
 

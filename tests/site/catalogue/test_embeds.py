@@ -6,7 +6,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 import pytest
 from playwright.sync_api import expect
 
-from tests.during.crisis.alerts_helpers import send
+from tests.during.crisis.alerts.alerts_helpers import send
 from tests.factories import rooms
 from tests.site.axe import assert_accessible
 

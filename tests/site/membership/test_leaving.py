@@ -25,7 +25,7 @@ from boucle.foundation.territories.models import Departure, Territory
 from boucle.site.access import routes
 from boucle.site.membership import actions
 from tests import scenes
-from tests.during.crisis.loans import valley
+from tests.during.crisis.neighbour_sites import valley
 from tests.factories import accounts, contributions, groups, initiatives, mutual_aid, orders, situations
 from tests.factories.lesson_pages import client_for
 from tests.foundation.personal_data import canary

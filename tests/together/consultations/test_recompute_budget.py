@@ -17,7 +17,7 @@ FOLDER = Path(__file__).parents[4] / "shared" / "data" / "budgets-participatifs"
 FILES = sorted(FOLDER.glob("*.pb"))
 PAGE = Path(__file__).parents[3] / "docs" / "reference" / "recompute-budget.md"
 
-there = pytest.mark.skipif(not FOLDER.exists(), reason="the folder of shared data is not beside the project")
+there = pytest.mark.shared
 
 
 def recompute(*words: str | Path) -> dict[str, Any]:

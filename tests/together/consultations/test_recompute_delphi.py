@@ -182,7 +182,6 @@ def replicats() -> tuple[list[str], dict[tuple[str, str], list[float]]]:
 
 
 @pytest.mark.shared
-@pytest.mark.skipif(not REPLICATS.exists(), reason="the folder of shared data is not beside the project")
 def test_published_means_and_medians_of_replicats_are_found_exactly(recompute: Recompute) -> None:
     lines, values = replicats()
     found = recompute(lines, {"scale": [0, 100], "quantile": "linear", "consensus": {"iqr_at_most": 30}}, full=True)

@@ -21,7 +21,7 @@ from boucle.together.workshops.enums import LabGroup
 from boucle.together.workshops.lab import actions, queries, representation
 from boucle.together.workshops.models import Lab, LabMember, LabSubject
 from tests import scenes
-from tests.during.crisis.neighbour_sites_helpers import Network
+from tests.during.crisis.neighbour_sites.neighbour_sites_helpers import Network
 from tests.factories import accounts, consultations, contributions, mutual_aid, plans, workshops
 from tests.factories.search import work
 from tests.together.visits import deliver, read, signed_in, submit

@@ -14,7 +14,7 @@ from boucle.before.dominos.engine.model import Model
 
 FOLDER = Path(__file__).resolve().parents[5] / "shared" / "data" / "cascade"
 SHELBY, OBERRHEIN = FOLDER / "shelby-quatre-reseaux", FOLDER / "reseau-mt-oberrhein"
-there = pytest.mark.skipif(not FOLDER.exists(), reason="the folder of shared data is not beside the project")
+there = pytest.mark.shared
 
 
 def scenarios(folder: Path) -> list[dict[str, Any]]:

@@ -25,8 +25,8 @@ from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.addresses import reader, refresh, stored
 from tests import scenes
-from tests.during.crisis.public_orders import ask
-from tests.during.crisis.subscribers.helpers import subscribe
+from tests.during.crisis.alerts.subscribers.helpers import subscribe
+from tests.during.crisis.orders.public_orders import ask
 from tests.factories import address_towns, orders, rooms
 from tests.factories.lesson_pages import client_for
 from tests.front import read_form

@@ -12,7 +12,7 @@ from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
 from boucle.during.mutual_aid.models import Callee, Campaign, RegisteredPerson
 from boucle.foundation.core import clock
-from tests.during.crisis.people.evacuation_helpers import say
+from tests.during.crisis.orders.evacuation_helpers import say
 from tests.during.crisis.people.rounds_helpers import start_round
 from tests.during.crisis.people.town import evacuate, find, tally, url
 from tests.factories import mutual_aid, situations

@@ -12,8 +12,8 @@ from boucle.during.crisis.signals.actions import triage
 from boucle.foundation.core import clock
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.situations.models import Situation
-from tests.during.crisis.people.cases_helpers import close
-from tests.during.crisis.people.evacuation_helpers import say
+from tests.during.cases.cases_helpers import close
+from tests.during.crisis.orders.evacuation_helpers import say
 from tests.during.crisis.people.ringing_helpers import receive
 from tests.during.crisis.people.town import evacuate, find, url
 from tests.factories import accounts

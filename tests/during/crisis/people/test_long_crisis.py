@@ -25,8 +25,8 @@ from boucle.during.crisis.workspace.queries import load_open_inventory
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from tests import scenes
-from tests.during.crisis.alerts_helpers import send
-from tests.during.crisis.people.evacuation_helpers import give_streets, say
+from tests.during.crisis.alerts.alerts_helpers import send
+from tests.during.crisis.orders.evacuation_helpers import give_streets, say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
 from tests.factories import situations
 from tests.roles import read_main

@@ -22,11 +22,11 @@ from boucle.foundation.lifecycle.rules import Principal
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
 from tests import scenes
-from tests.during.crisis.observations_helpers import find_link, send
-from tests.during.crisis.people.evacuation_helpers import give_streets, say
+from tests.during.crisis.orders.evacuation_helpers import give_streets, say
 from tests.during.crisis.people.live_list_helpers import register
 from tests.during.crisis.people.mentions_helpers import answer, call_about, count_urgent, page, read_hidden
 from tests.during.crisis.people.town import evacuate, find, tally, url
+from tests.during.crisis.signals.observations_helpers import find_link, send
 from tests.during.mutual_aid.emergencies_helpers import ask
 from tests.factories import accounts, initiatives, situations
 from tests.factories.contributions import commune, theme

@@ -25,8 +25,8 @@ from boucle.foundation.situations.models import Situation
 from boucle.standby.journals import changes
 from boucle.standby.journals.actions import rows
 from boucle.standby.models import Laptop, Receipt
-from tests.during.crisis.alerts_helpers import send
-from tests.during.crisis.people.evacuation_helpers import say
+from tests.during.crisis.alerts.alerts_helpers import send
+from tests.during.crisis.orders.evacuation_helpers import say
 from tests.during.crisis.people.merged_crises_helpers import hand_back
 from tests.during.crisis.people.town import check_in, evacuate, find, tally
 from tests.factories import contributions, plan_entries, plans, rooms, situations, tasks

@@ -22,7 +22,7 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.queries import build_contact_path
-from tests.during.crisis.people.cases_helpers import add
+from tests.during.cases.cases_helpers import add
 from tests.during.crisis.people.mentions_helpers import answer, call_about, count_urgent, page
 from tests.during.crisis.people.ringing_helpers import receive
 from tests.roles import read_main

@@ -10,7 +10,7 @@ from boucle.during.crisis import actions
 from boucle.during.mutual_aid.calls.actions import count_outcomes
 from boucle.during.mutual_aid.models import Callee, Campaign
 from boucle.foundation.core import clock
-from tests.during.crisis.people.evacuation_helpers import read_figures, say
+from tests.during.crisis.orders.evacuation_helpers import read_figures, say
 from tests.during.crisis.people.rounds_helpers import start_round
 from tests.during.crisis.people.town import evacuate, find, url
 from tests.factories import mutual_aid, situations

@@ -9,7 +9,7 @@ from boucle.during.crisis.people import unaccounted
 from boucle.during.crisis.people.actions import mentions
 from boucle.during.crisis.people.display import Row
 from tests import scenes
-from tests.during.crisis.news import helpers
+from tests.during.crisis.people.news import helpers
 from tests.factories import open_items
 from tests.factories.lesson_pages import client_for
 

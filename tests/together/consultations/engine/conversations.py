@@ -19,7 +19,7 @@ NAMES = (
     "london-youth-policing",
 )
 
-there = pytest.mark.skipif(not FOLDER.exists(), reason="the folder of shared data is not beside the project")
+there = pytest.mark.shared
 
 Line = tuple[Id, Id, int, float]  # participant, statement, value, timestamp
 
