@@ -26,7 +26,7 @@ from benchmarks.training.samples import Sample
 from boucle.during.crisis.signals.engine import linear_model, vectorizer
 
 DATA_DIR = vectorizer.LEXICON_PATH.parent
-FRENCH_TEST_SET = Path(__file__).parents[1] / "tests" / "during" / "crisis" / "data" / "messages-fr.csv"
+FRENCH_TEST_SET = Path(__file__).parents[1] / "tests/during/crisis/signals/data/messages-fr.csv"
 MIN_F1 = {"request": 0.72, "food": 0.80, "water": 0.79, "shelter": 0.70}  # on direct messages
 FOLDS = 5
 

@@ -14,10 +14,12 @@ check() {
 check types "$BIN/mypy"
 check style "$BIN/ruff" check --quiet .
 check format "$BIN/ruff" format --quiet --check .
+check pages sh tests/lint_new.sh
 check layers "$BIN/lint-imports" --no-cache
 check django "$BIN/boucle" check
 check migrations "$BIN/boucle" makemigrations --check --dry-run
 wait
+grep -h ^SKIPPED "$parts"/*.log
 for failed in "$parts"/*.failed; do
     [ -e "$failed" ] || exit 0
     echo "== $(basename "$failed" .failed)"

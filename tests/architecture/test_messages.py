@@ -7,8 +7,8 @@ ROOT = Path(__file__).resolve().parents[2] / "boucle"
 
 QUEUES = ("foundation/messages/", "foundation/sms/")
 EXCEPTIONS = {
-    "during/crisis/subscribers/actions/dispatch.py": "mass alerts",
-    "during/crisis/subscribers/actions/subscriptions.py": "sign-up codes",
+    "during/crisis/alerts/subscribers/actions/dispatch.py": "mass alerts",
+    "during/crisis/alerts/subscribers/actions/subscriptions.py": "sign-up codes",
     "together/workshops/steps/actions/workshop.py": "a link to sign in, which is purged like a sign-in code",
 }
 ENQUEUES = re.compile(r"\benqueue_(email|prerendered|sms|many)\b|\bOutgoing(Email|Sms)\.objects\.\w*create\(")

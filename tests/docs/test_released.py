@@ -2,10 +2,13 @@
 
 import json
 from pathlib import Path
+from pkgutil import resolve_name
 
 import pytest
+from django.contrib.auth.models import AnonymousUser
 from django.urls import resolve
 
+from boucle.during.crisis.views import room_view
 from tests.docs import surface
 
 RELEASES = sorted((Path(__file__).parent / "released").glob("surface-*.json"))
@@ -42,3 +45,14 @@ def test_the_released_surface_is_unchanged(release, part, db) -> None:
 @pytest.mark.parametrize("url", [*ADDRESSES, "/dominos/town/outline.json"])
 def test_a_url_of_the_first_release_still_resolves(url: str) -> None:
     assert resolve(url).func
+
+
+@pytest.mark.parametrize("name", (RELEASES[0].parent / "manual-names.txt").read_text("utf-8").split())
+def test_what_a_released_manual_names_can_be_imported(name):
+    assert resolve_name(name)
+
+
+def test_room_view_still_protects_a_view_without_parentheses(rf):
+    request = rf.get("/")
+    request.user = AnonymousUser()
+    assert room_view(lambda request, number: None)(request, number=1).status_code == 302

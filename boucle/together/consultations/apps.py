@@ -42,9 +42,7 @@ def _register_consultations() -> None:
     from django.utils.translation import gettext_lazy as _
 
     from boucle.foundation.lifecycle import registry
-    from boucle.together.consultations import actions as consultations_actions
-    from boucle.together.consultations import exports
-    from boucle.together.consultations import queries as consultations_queries
+    from boucle.together.consultations import actions, exports, queries
     from boucle.together.consultations.models import Consultation
 
     registry.register_kind(
@@ -54,8 +52,8 @@ def _register_consultations() -> None:
             label=_("consultation"),
             plural=_("consultations"),
             model=Consultation,
-            content=consultations_queries.get_consultation_content,
-            apply=consultations_actions.save_consultation_content,
+            content=queries.get_consultation_content,
+            apply=actions.save_consultation_content,
             labels=exports.LABELS,
             columns=exports.COLUMNS,
             url_name="consultations:consultation",
@@ -69,9 +67,7 @@ def _register_statements() -> None:
     from django.utils.translation import gettext_lazy as _
 
     from boucle.foundation.lifecycle import registry
-    from boucle.together.consultations import actions as consultations_actions
-    from boucle.together.consultations import exports
-    from boucle.together.consultations import queries as consultations_queries
+    from boucle.together.consultations import actions, exports, queries
     from boucle.together.consultations.models import Statement
 
     registry.register_kind(
@@ -81,8 +77,8 @@ def _register_statements() -> None:
             label=_("statement"),
             plural=_("statements"),
             model=Statement,
-            content=consultations_queries.get_statement_content,
-            apply=consultations_actions.create_statement_if_missing,
+            content=queries.get_statement_content,
+            apply=actions.create_statement_if_missing,
             labels=exports.LABELS,
             url_name="consultations:statement",
             follow_name="consultations:follow_statement",

@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from boucle.after.lessons.debrief import people
 from boucle.during.cases import queries
-from boucle.during.cases.actions import crises
+from boucle.during.cases.actions import crises, links
 from boucle.during.cases.models import Case, Listing
 from boucle.during.crisis import actions
 from boucle.during.crisis.maps import actions as maps_actions
@@ -295,3 +295,15 @@ def test_a_registered_subscriber_is_one_person(crew, mayor):
     )
     evacuate(crew)
     assert (mentions.catch_up(), tally(crew).total, tally(crew).rows["similar"]) == (1, 304, 0)
+
+
+def test_a_link_lends_fragility_and_an_order_and_unlinking_takes_them_back(crew, mayor):
+    zone = evacuate(crew)
+    kept = add(mayor, crew, "Famille Zola")
+    other = add(mayor, crew, "Émile Zola")
+    Case.objects.filter(pk=other.pk).update(is_fragile=True, instruction="leave", zone=zone)
+    linked = links.link(case=kept, other=other)
+    assert (linked, linked.is_fragile, linked.instruction, linked.zone) == (kept, True, "leave", zone)
+    links.separate(case=kept, other=other)
+    kept.refresh_from_db()
+    assert (kept.is_fragile, kept.instruction) == (False, "")

@@ -30,7 +30,6 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.views import layout
 
-STATUS_INVALID, STATUS_THROTTLED = 422, 429
 MAX_CHALLENGES_SHOWN = 200
 
 

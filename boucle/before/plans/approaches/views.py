@@ -35,7 +35,6 @@ CENTRE = (0, 0)
 Points = dict[str, tuple[int, int] | None]
 COOKIE_NAME = "boucle_way"  # signed random token; only its hash is stored
 COOKIE_MAX_AGE = 365 * 24 * 60 * 60
-INVALID_FORM_STATUS, RATE_LIMITED_STATUS = 422, 429
 ROW_LABELS = {
     "stakes": gettext_lazy("What is at stake"),
     "actors": gettext_lazy("Who takes part"),

@@ -4,7 +4,6 @@ from datetime import timedelta
 from typing import Any
 
 from django import forms
-from django.utils.translation import gettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.forms import CountryPhoneForm
@@ -51,25 +50,23 @@ class CommitmentForm(forms.Form):
 
 class TaskForm(forms.Form):
     form_key = FormKeyField()
-    title = LineField(label=gettext_lazy("What to do"), max_length=160)
-    role = LineField(
-        label=gettext_lazy("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "task-roles"})
-    )
+    title = LineField(label=_("What to do"), max_length=160)
+    role = LineField(label=_("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "task-roles"}))
     place = LineField(
-        label=gettext_lazy("Where"),
-        help_text=gettext_lazy("An address, or a latitude and longitude: 45.7712, 4.8803"),
+        label=_("Where"),
+        help_text=_("An address, or a latitude and longitude: 45.7712, 4.8803"),
         max_length=200,
         required=False,
     )
     minutes = forms.TypedChoiceField(
         coerce=int,
-        label=gettext_lazy("Deadline"),
+        label=_("Deadline"),
         initial=60,
         choices=[
-            (15, gettext_lazy("in 15 minutes")),
-            (60, gettext_lazy("in 1 hour")),
-            (240, gettext_lazy("in 4 hours")),
-            (1440, gettext_lazy("in 24 hours")),
+            (15, _("in 15 minutes")),
+            (60, _("in 1 hour")),
+            (240, _("in 4 hours")),
+            (1440, _("in 24 hours")),
         ],
     )
 
@@ -87,21 +84,19 @@ class TaskForm(forms.Form):
 
 class SendTeamForm(forms.Form):
     title = LineField(
-        label=gettext_lazy("Action to take"),
-        help_text=gettext_lazy("This title stays in the log: leave out names and door codes."),
+        label=_("Action to take"),
+        help_text=_("This title stays in the log: leave out names and door codes."),
         max_length=160,
     )
-    to = LineField(label=gettext_lazy("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "teams"}))
+    to = LineField(label=_("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "teams"}))
 
 
 class SendToPlaceForm(SendTeamForm):
     """For a signal that has no place yet."""
 
     place = LineField(
-        label=gettext_lazy("Where"),
-        help_text=gettext_lazy(
-            "No message gives a place. Look in the sender’s contact details or ask them: the team needs it."
-        ),
+        label=_("Where"),
+        help_text=_("No message gives a place. Look in the sender’s contact details or ask them: the team needs it."),
         max_length=200,
         required=False,
     )
@@ -114,21 +109,19 @@ class TeamsCommandForm(ButtonForm):
 
 
 class LinkForm(CountryPhoneForm):
-    phone = PhoneField(label=gettext_lazy("Number for field staff to reach the crisis team"), allows_short=True)
+    phone = PhoneField(label=_("Number for field staff to reach the crisis team"), allows_short=True)
 
 
 class MemberForm(CountryPhoneForm):
     form_key = FormKeyField()
-    name = LineField(
-        label=gettext_lazy("Your name"), max_length=80, widget=forms.TextInput(attrs={"autocomplete": "name"})
-    )
+    name = LineField(label=_("Your name"), max_length=80, widget=forms.TextInput(attrs={"autocomplete": "name"}))
     phone = PhoneField(
-        label=gettext_lazy("Your telephone"),
-        help_text=gettext_lazy(
+        label=_("Your telephone"),
+        help_text=_(
             "The crisis team and your team see your name and number. They are deleted after about three months."
         ),
     )
 
 
 class JoinForm(MemberForm):
-    role = LineField(label=gettext_lazy("Your team"), max_length=60, widget=forms.TextInput(attrs={"list": "roles"}))
+    role = LineField(label=_("Your team"), max_length=60, widget=forms.TextInput(attrs={"list": "roles"}))

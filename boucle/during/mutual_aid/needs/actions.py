@@ -291,11 +291,6 @@ def _find_duplicate_need(
     return needs.order_by("pk").first()
 
 
-def _has_contact(contribution: Contribution, contact: lifecycle_actions.ContactDetails, country: str) -> bool:
-    stored = contribution.contacts.filter(street=contact.street).values_list("phone", flat=True)
-    return phones.normalize(contact.phone, country) in {phones.normalize(each, country) for each in stored}
-
-
 def save_need_content(contribution: Contribution, content: dict[str, Any]) -> None:
     need = lifecycle_queries.load_kind_row(contribution, Need)
     need.contribution = contribution

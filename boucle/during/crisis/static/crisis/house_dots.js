@@ -1,5 +1,5 @@
 // Without a basemap, the houses of the address base show where the streets are. `data-houses` gives their URL.
-(function () {
+(() => {
   'use strict';
   const LABEL_ZOOM = 16;
 

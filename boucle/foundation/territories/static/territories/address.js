@@ -44,7 +44,7 @@
 
     function activate(index) {
       active = index;
-      [...box.children].forEach((option, at) => option.setAttribute("aria-selected", at === index));
+      for (const [at, option] of [...box.children].entries()) option.setAttribute("aria-selected", at === index);
       field.setAttribute("aria-activedescendant", box.children[index]?.id || "");
     }
 
