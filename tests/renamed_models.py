@@ -18,8 +18,8 @@ CURRENT_NAMES = {
 class FormerApps:
     """The part of Django's app registry that data migrations use."""
 
-    def get_model(self, app_label: str, model_name: str) -> type[Model]:
-        name = f"{app_label}.{model_name}"
+    def get_model(self, app_label: str, model_name: str = "") -> type[Model]:
+        name = f"{app_label}.{model_name}".rstrip(".")
         return stored_labels.get_model(CURRENT_NAMES.get(name, name))
 
 

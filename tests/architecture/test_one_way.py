@@ -10,7 +10,7 @@ OTHER_WAYS = {
     "FormKeyField": r"key = forms\.UUIDField",
     "form_keys.find_replay": r"objects\.filter\(form_key=(form_key|key|draft)",
     "access_log.record": r"(Access|ContactReading)\.objects\.\w*create\(",
-    "stored_labels": r"(model|row|rows|each)\._meta\.label\b|apps\.get_model\(label",
+    "stored_labels": r"(model|row|rows|each)\._meta\.label\b|apps\.get_model(\(label|,)",
 }
 
 

@@ -128,7 +128,7 @@ def select_contacts(commune: Territory) -> Rows:
 
 def select_foreign_contacts(commune: Territory) -> Rows:
     is_foreign = Q(contribution__isnull=False) & ~Q(contribution__territory=commune.pk)
-    for model in map(apps.get_model, CONTACT_OWNERS.split()):
+    for model in map(stored_labels.get_model, CONTACT_OWNERS.split()):
         others = model._base_manager.filter(contact__isnull=False).exclude(**{str(find_path(model)): commune.pk})
         is_foreign |= Q(pk__in=others.values("contact"))
     return Contact.objects.filter(is_foreign).values("pk")

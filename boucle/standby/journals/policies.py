@@ -8,8 +8,6 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import Any
 
-from django.apps import apps
-
 from boucle.during.cases.enums import MUST_BE_FOUND
 from boucle.during.cases.models import COMPUTED
 from boucle.during.mutual_aid.enums import Outcome
@@ -188,7 +186,7 @@ def get_policy(model: tables.Model) -> Policy:
 
 
 def list_shared_models() -> list[tables.Model]:
-    return [*map(apps.get_model, REFERENCE_MODELS), *list_handed_back_models()]
+    return [*map(stored_labels.get_model, REFERENCE_MODELS), *list_handed_back_models()]
 
 
 @cache

@@ -4,7 +4,6 @@ from datetime import timedelta
 from importlib import import_module
 
 import pytest
-from django.apps import apps
 from django.db import connection
 from django.test import Client
 from django.urls import reverse
@@ -26,6 +25,7 @@ from tests.before.plans.interview_helpers import get_verdicts
 from tests.before.plans.village_helpers import get, read_pdf
 from tests.before.town.conftest import ANSWERS
 from tests.factories import accounts, plan_active, plans
+from tests.renamed_models import FormerApps
 from tests.roles import read_main
 
 
@@ -153,7 +153,9 @@ def test_the_upgrade_keeps_a_dicrims_text_and_publishes_nothing_new(village):
     actions.set_regime(plan=old, user=village.user, code="dicrim", version=clock.today())
     plans.section(old, title="Nos risques", text="Le quai a été noyé en 1982.", content="risks")
     plans.draft(old, title="Accueil", text="Brouillon secret", content="refuges")
-    import_module("boucle.before.plans.migrations.0031_facts_from_text").convert(apps, connection.schema_editor())
+    import_module("boucle.before.plans.migrations.0031_facts_from_text").convert(
+        FormerApps(), connection.schema_editor()
+    )
     page = Client().get(f"/plans/{old.slug}/", follow=True).text
     assert [each in page for each in ("noyé en 1982", "Inondation", "secret", "Salle des fêtes")] == [
         True,

@@ -43,7 +43,7 @@ def add_entry(
     `user` is None from the command line. Raises if the user cannot edit the set, or a constraint fails.
     """
     locking.lock_for_edit(entry_set, user)
-    if replay := form_keys.find_replay(entry_set.type, form_key):
+    if replay := form_keys.find_replay(entry_set.type.model, form_key):
         return replay
     draft = EntryDraft({**fields, "form_key": form_key}, contact)
     _validate(_build_entry(entry_set, draft, 1))

@@ -55,7 +55,7 @@ def build_internal_draft(text: str, **fields: Any) -> EntryDraft:
 def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, role: str = "") -> LogEntry:
     """Append an entry to the log. Idempotent on `draft.uid`. `user` is None for a system entry.
 
-    `user` is None for a system entry. Raise NotAllowedError if the text is empty, or if a decision lacks its author or
+    Raise NotAllowedError if the text is empty, or if a decision lacks its author or
     reason. Once the situation is closed, accept a draft only if `draft.signal` or `draft.is_follow_up` is set.
     """
     if user is not None:
