@@ -102,10 +102,16 @@ def runs_on_this_engine(item: pytest.Item) -> bool:
 
 
 def needs_slow_tier(item: pytest.Item) -> bool:
-    """Whatever its file's marker, a test is slow if it needs a browser, the demo or the shared data."""
-    if item.get_closest_marker("main_journey"):
+    """Of the tests that use the database, `make test` runs the essential files and the main journeys."""
+    markers = {marker.name for marker in item.iter_markers()}
+    fixtures = set(item.fixturenames)
+    if "main_journey" in markers:
         return False
-    return bool({"browser", "demo", "own_demo"} & set(item.fixturenames) or item.get_closest_marker("shared"))
+    if "shared" in markers or fixtures & {"browser", "demo", "own_demo"}:
+        return True
+    if "essential" in markers or os.environ.get("CHANGED"):
+        return False
+    return "django_db" in markers or bool(fixtures & DATABASE_FIXTURES)
 
 
 @pytest.hookimpl(tryfirst=True)  # before an xdist worker reports its order

@@ -11,6 +11,8 @@ from django.urls import resolve
 from boucle.during.crisis.views import room_view
 from tests.docs import surface
 
+pytestmark = pytest.mark.essential
+
 RELEASES = sorted((Path(__file__).parent / "released").glob("surface-*.json"))
 ADDRESSES = """/t/bron/ /t/bron/list/ /t/bron/search/ /t/bron/actors/ /t/bron/library/ /t/bron/lessons/
 /t/bron/consultations/ /t/bron/plans/ /t/bron/dominos/ /t/bron/situations/ /t/bron/feed.atom /f/7Q4K2ZB/ /b/7Q4K2ZB/

@@ -49,6 +49,8 @@ from tests.site.access_helpers import (
     signed_in,
 )
 
+pytestmark = pytest.mark.essential
+
 town = access_helpers.town
 plain_refusals = access_helpers.plain_refusals
 
@@ -68,7 +70,6 @@ def test_an_undeclared_route_is_served_to_nobody(db: None, client: Client, monke
         client.get("/about/")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("role", ["anonymous", "leaver", exhaustive("outsider"), exhaustive("neighbour")])
 def test_no_staff_route_opens_without_a_right(town: Town, role: str, plain_refusals: None) -> None:
     client, urls = Client(), [url for _access, url in iter_staff_urls(town)]
@@ -82,7 +83,6 @@ def test_no_staff_route_opens_without_a_right(town: Town, role: str, plain_refus
     assert [url for url in urls if not (is_refused(client.get(url)) and is_refused(client.post(url)))] == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("works_elsewhere", [False, exhaustive(True)])
 def test_an_observer_reads_and_writes_nowhere(town: Town, works_elsewhere: bool, plain_refusals: None) -> None:
     if works_elsewhere:
@@ -97,7 +97,6 @@ def test_an_observer_reads_and_writes_nowhere(town: Town, works_elsewhere: bool,
     assert [url for access, url in urls if access in private and not is_refused(client.get(url))] == []
 
 
-@pytest.mark.slow
 def test_an_observer_is_offered_nothing_that_is_refused(town: Town, plain_refusals: None) -> None:
     client, statuses, links, forms = signed_in(town.observer), {}, set(), set()
     for _access, url in iter_staff_urls(town):

@@ -18,6 +18,8 @@ from boucle.site.access.middleware import AccessMiddleware
 from tests import scenes
 from tests.factories import accounts, contributions
 
+pytestmark = pytest.mark.essential
+
 
 @scenes.scene
 def town():

@@ -53,6 +53,8 @@ from tests.factories import (
 from tests.site import access_helpers
 from tests.site.access_helpers import READING_TRACES, WRITE, is_refused, iter_staff_urls, signed_in
 
+pytestmark = pytest.mark.essential
+
 town, plain_refusals = access_helpers.town, access_helpers.plain_refusals
 MARK = "Zzprivé"
 STREET = "chemin de la Court"
@@ -178,7 +180,6 @@ def host(town, access):
     return group
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("reader", ["group", access_helpers.exhaustive("neighbour")])
 def test_no_page_names_anybody_to_a_group_that_sees_figures_or_to_a_neighbour(town, reader, plain_refusals):
     group = host(town, GroupAccess.FIGURES if reader == "group" else GroupAccess.ACT)
@@ -189,7 +190,6 @@ def test_no_page_names_anybody_to_a_group_that_sees_figures_or_to_a_neighbour(to
     assert [url for _access, url in list_own_urls(town, other) if pages[url][0] == 200] == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("access", [GroupAccess.NAMES, access_helpers.exhaustive(GroupAccess.FIGURES)])
 def test_a_group_that_does_not_act_writes_nothing_in_the_village(town, access, plain_refusals):
     other = open_elsewhere(town, host(town, access))
@@ -204,7 +204,6 @@ def test_a_group_that_does_not_act_writes_nothing_in_the_village(town, access, p
 
 
 @pytest.mark.exhaustive
-@pytest.mark.slow
 def test_a_group_that_acts_opens_what_the_village_opens(town, plain_refusals):
     other = open_elsewhere(town, host(town, GroupAccess.ACT))
     urls = [url for _access, url in list_own_urls(town, other)]

@@ -36,6 +36,8 @@ from tests.factories.news import record_call
 from tests.site import access_helpers
 from tests.site.access_helpers import signed_in
 
+pytestmark = pytest.mark.essential
+
 plain_refusals = access_helpers.plain_refusals
 
 MARKER = re.compile(r"zzq([a-z]+)", re.IGNORECASE)

@@ -18,7 +18,7 @@ from tests.town import aftermath, checks, doors, figures, items, staff, states
 from tests.town.ledger import NO_NEWS, Ledger
 from tests.town.town_helpers import ALL_SEEDS, STEP
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("gateway")]
+pytestmark = [pytest.mark.essential, pytest.mark.usefixtures("gateway")]
 HOUSEHOLDS = 6  # those of the two evacuated streets
 
 
@@ -105,7 +105,7 @@ STALE = "is not the same without caches"
 FAULTS = {
     "approving an alert leaves cached pages": (
         publication,
-        "situation",
+        "situations_actions",
         SimpleNamespace(invalidate_pages=do_nothing),
         STALE,
     ),
@@ -124,6 +124,7 @@ FOUND_EARLY = 2  # the other faults need most of the story
         *(pytest.param(each, marks=pytest.mark.exhaustive) for each in list(FAULTS)[FOUND_EARLY:]),
     ],
 )
+@pytest.mark.slow  # tests the checks, not the product
 def test_the_ledger_catches_a_planted_fault(front, now, monkeypatch, fault):
     *change, complaint = FAULTS[fault]
     # Cached pages expire at each full minute, which would hide a stale one.

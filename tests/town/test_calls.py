@@ -15,7 +15,7 @@ from tests.town import checks, doors, staff
 from tests.town.ledger import Ledger, Resident
 from tests.town.town_helpers import ALL_SEEDS, STEP
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("gateway")]
+pytestmark = [pytest.mark.essential, pytest.mark.usefixtures("gateway")]
 
 STEPS = 14
 TITLES = ("", "madame ", "Melle ", "Docteur ", "famille ", "Mevrouw ")

@@ -18,6 +18,8 @@ from tests.factories import contributions, initiatives, plan_entries, plans
 from tests.town import staff
 from tests.town.checks import read_text
 
+pytestmark = pytest.mark.essential
+
 LEAVE = "Quittez la zone"
 STORM = {"event": "storm", "steps": "Restez chez vous."}
 COMMUNE_URL = re.compile(r"/t/([\w-]+)/")

@@ -11,7 +11,7 @@ from tests.town import doors
 from tests.town.ledger import PARTS, Ledger
 from tests.town.town_helpers import ALL_SEEDS, STEP
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("gateway")]
+pytestmark = [pytest.mark.essential, pytest.mark.usefixtures("gateway")]
 
 
 def list_steps(ledger: Ledger):
@@ -71,6 +71,7 @@ FAULTS = {
 
 
 @pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.slow  # tests the checks, not the product
 def test_the_ledger_catches_a_planted_fault(front, now, monkeypatch, fault):
     monkeypatch.setattr(*FAULTS[fault])
     with pytest.raises(AssertionError, match=r"is not listed with their order|is not shown as fragile"):

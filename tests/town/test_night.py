@@ -13,6 +13,8 @@ from tests.town.night import build_night
 from tests.town.night_helpers import settle
 from tests.town.town_helpers import ALL_SEEDS, QUICK_SEEDS, STEP
 
+pytestmark = pytest.mark.essential
+
 STEPS = 25
 
 
@@ -33,6 +35,7 @@ def test_the_night_holds_its_checks(front, now, seed):
             headcounts.check_found(night, household)
 
 
+@pytest.mark.slow  # tests the checks, not the product
 def test_each_check_fails_if_the_product_breaks(front, now, monkeypatch):
     night = build_night(front, 0)
     household = night.households[4]

@@ -13,6 +13,8 @@ from tests.town.night import Night, build_night
 from tests.town.night_helpers import settle
 from tests.town.town_helpers import ALL_SEEDS, STEP
 
+pytestmark = pytest.mark.essential
+
 STEPS = 8
 QUICK_SEEDS = 1
 
@@ -71,6 +73,7 @@ def test_the_town_holds_its_checks_through_the_return_and_the_closing(front, now
             checks.check_pages_match_their_uncached_version(night.town, night.town.communes[:1])
 
 
+@pytest.mark.slow  # tests the checks, not the product
 def test_each_check_fails_if_the_product_breaks(front, now, monkeypatch):
     night = build_night(front, 0)
     crisis = night.crises[0]

@@ -17,6 +17,8 @@ from boucle.foundation.sms.models import OutgoingSms
 from tests.town import checks, residents, staff
 from tests.town.checks import read_text
 
+pytestmark = pytest.mark.essential
+
 TRAPPED = {"text": "Mon voisin est coincé dans sa cave", "address": "5 rue du Pont", "what": "danger"}
 
 

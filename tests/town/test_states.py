@@ -12,7 +12,7 @@ from tests.town import doors, items, staff, states
 from tests.town.ledger import Ledger
 from tests.town.town_helpers import ALL_SEEDS, STEP
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("gateway")]
+pytestmark = [pytest.mark.essential, pytest.mark.usefixtures("gateway")]
 HOUSEHOLDS = 7  # few, so that most of them give news twice
 
 
@@ -81,6 +81,7 @@ FAULTS = {
 
 
 @pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.slow  # tests the checks, not the product
 def test_the_ledger_catches_a_planted_fault(front, now, monkeypatch, fault):
     ledger = build(front, 1)
     evacuee = ledger.residents[0]

@@ -16,6 +16,8 @@ from boucle.foundation.territories.models import Territory
 from tests.town import checks, items, residents, staff, world
 from tests.town.town_helpers import ALL_SEEDS, QUICK_SEEDS, STEP
 
+pytestmark = pytest.mark.essential
+
 STEPS = 20
 
 
@@ -45,6 +47,7 @@ def test_the_town_holds_its_checks(front, now, seed):
     play(world.build_town(front, seed))
 
 
+@pytest.mark.slow  # tests the checks, not the product
 def test_the_first_check_fails_if_reports_go_to_the_newest_crisis(town, monkeypatch):
     lecques, salinelles, _villevieille = town.communes
     staff.start_crisis(town, lecques)
@@ -55,7 +58,7 @@ def test_the_first_check_fails_if_reports_go_to_the_newest_crisis(town, monkeypa
         checks.check_calls_reach_their_commune(town, town.calls)
 
 
-@pytest.mark.slow
+@pytest.mark.slow  # tests the checks, not the product
 def test_the_first_check_fails_if_the_chosen_crisis_is_ignored(town, monkeypatch):
     for place in town.places[:3]:
         staff.set_up_flood(town, place)
@@ -66,7 +69,7 @@ def test_the_first_check_fails_if_the_chosen_crisis_is_ignored(town, monkeypatch
         checks.check_calls_reach_their_commune(town, town.calls)
 
 
-@pytest.mark.slow
+@pytest.mark.slow  # tests the checks, not the product
 def test_the_first_check_fails_if_a_staffed_villages_report_goes_to_its_neighbour(town, monkeypatch):
     salinelles = town.communes[1]
     staff.set_up_flood(town, salinelles)
@@ -76,6 +79,7 @@ def test_the_first_check_fails_if_a_staffed_villages_report_goes_to_its_neighbou
         checks.check_calls_reach_their_commune(town, town.calls)
 
 
+@pytest.mark.slow  # tests the checks, not the product
 def test_the_fourth_check_fails_if_a_change_does_not_reach_the_communes_inside(town, monkeypatch):
     def bump_only(*, territory_ids):
         Territory.objects.filter(pk__in=territory_ids).update(revision=F("revision") + 1)
@@ -94,6 +98,7 @@ WRITES = {"signal": residents.report, "need": residents.ask_for_help, "party": r
 
 
 @pytest.mark.parametrize("kind", WRITES)
+@pytest.mark.slow  # tests the checks, not the product
 def test_the_fifth_check_fails_if_one_kind_of_item_is_not_written(town, monkeypatch, kind):
     household = town.households[0]
     staff.start_crisis(town, household.commune)

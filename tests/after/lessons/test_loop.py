@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from pytest_django import DjangoAssertNumQueries
@@ -19,6 +20,8 @@ from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, lessons
+
+pytestmark = pytest.mark.essential
 
 
 @scenes.scene

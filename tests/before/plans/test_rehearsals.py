@@ -68,7 +68,7 @@ def test_one_click_on_the_defaults_creates_the_scenario_injects_and_date(plan: P
     first, second = lessons.lesson(territory=place), lessons.lesson(Stage.DONE, place)
     client = lesson_pages.client_for(plans_factories.manager(plan))
     form = client.get(path(plan)).context["form"]
-    sent = {**form.initial, "on": form.initial["on"].isoformat()}
+    sent = {**form.initial, "on": form.initial["on"].isoformat(), "form_key": form["form_key"].value()}
     answer = client.post(path(plan), sent)
     row = Exercise.objects.get()
     assert answer.headers["Location"] == f"/plans/{plan.slug}/scenarios/{row.scenario_id}/#injects"

@@ -14,6 +14,8 @@ from boucle.foundation.territories.models import Territory
 from tests.commons.opendata.import_pages_helpers import get_default_mapping, upload
 from tests.factories import accounts
 
+pytestmark = pytest.mark.essential
+
 WITH_MOBILE = "Titre;Description;Thème\nSoupe;Appeler le 06 39 98 00 01;manger\nPain;Devant la mairie;manger\n"
 
 

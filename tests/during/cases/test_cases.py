@@ -27,7 +27,7 @@ from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
 from tests.factories import situations
 from tests.roles import read_main
 
-pytestmark = pytest.mark.engine
+pytestmark = [pytest.mark.essential, pytest.mark.engine]
 
 
 @pytest.fixture

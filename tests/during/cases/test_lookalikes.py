@@ -6,6 +6,8 @@ from boucle.during.cases.engine import arrivals, doubts, lookalikes
 from boucle.during.cases.engine.matching import Query
 from boucle.foundation.core.person_names import build_name_key
 
+pytestmark = pytest.mark.essential
+
 HOME = "3 rue du Pont"
 HOUSES = {HOME: "3", "3, Rue du pont": "3", "3b rue du Pont": "3b", "3B rue du Pont": "3b"}  # their keys
 

@@ -22,6 +22,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests.during.crisis.people import town
 
+pytestmark = pytest.mark.essential
+
 STREETS = ("chemin de la Court", "route de Grimaud", "rue des Tilleuls", "place Haute")  # the shelter is in the last
 STEPS = 31
 
@@ -120,7 +122,6 @@ class Crisis:
         assert tally.total == total + len(grave_doors)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 def test_everybody_is_counted_once_and_never_safe_on_old_news(crew, seed):
     crisis, now = Crisis(crew, seed), clock.now()

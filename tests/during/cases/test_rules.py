@@ -8,6 +8,8 @@ import pytest
 from boucle.during.cases.engine import history
 from boucle.during.cases.engine.standing import Facts, Lodging, compute_standing
 
+pytestmark = pytest.mark.essential
+
 NOON = datetime(2026, 7, 1, 12, tzinfo=UTC)
 
 

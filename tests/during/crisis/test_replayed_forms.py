@@ -12,6 +12,8 @@ from tests import scenes
 from tests.factories import rooms
 from tests.factories.lesson_pages import client_for
 
+pytestmark = pytest.mark.essential
+
 TEXTS = ["Barrer le pont", "Pomper la cave"]
 
 

@@ -18,6 +18,8 @@ from tests import scenes
 from tests.factories import rooms
 from tests.factories.rooms import Crew
 
+pytestmark = pytest.mark.essential
+
 
 @scenes.scene
 def crew() -> Crew:

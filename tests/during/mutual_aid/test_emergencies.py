@@ -23,6 +23,8 @@ from tests.factories import accounts, contributions
 from tests.factories import mutual_aid as mutual_aid_factories
 from tests.factories.mutual_aid import read, staff_path
 
+pytestmark = pytest.mark.essential
+
 GRAVE = "Mon mari est inconscient, il ne respire plus"
 CALM = {"text": "Monter mes courses", "theme": "manger", "phone": "04 65 71 20 01"}
 CALL_NOW = "appelez le 112 maintenant"

@@ -16,6 +16,8 @@ from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts
 
+pytestmark = pytest.mark.essential
+
 Places = dict[str, Territory]
 Themes = dict[str, Theme]
 

@@ -15,6 +15,8 @@ from boucle.foundation.danger import detector
 from boucle.foundation.danger.engine import semantic
 from tests.foundation.danger.conftest import pin_checksums
 
+pytestmark = pytest.mark.slow
+
 
 def run_danger(*arguments: str | Path) -> str:
     out = StringIO()

@@ -9,6 +9,8 @@ from benchmarks.training import danger
 from boucle.foundation.danger.engine import builtin, evaluation, lexicon, passages
 from tests.conftest import SHARED
 
+pytestmark = pytest.mark.slow
+
 
 def list_training_messages() -> list[str]:
     samples = [sample for path in danger.FOLDER.glob("*.csv") for sample in evaluation.load_samples(path)]

@@ -1,6 +1,7 @@
 """No guard blocks a request for help, or the people who share an address."""
 
 from datetime import timedelta
+from uuid import UUID
 
 import pytest
 from django.http import HttpRequest, JsonResponse
@@ -14,6 +15,8 @@ from boucle.foundation.guard import actions, rules, views
 from boucle.foundation.guard.forms import GuardedForm, HelpRequestForm
 from tests.factories import accounts
 from tests.factories.initiatives import stamp
+
+pytestmark = pytest.mark.essential
 
 
 @views.accepts_help_requests
@@ -38,7 +41,6 @@ def test_a_request_for_help_is_never_too_fast_or_too_old(seconds: int) -> None:
         ({}, rules.BLOCK_THRESHOLD),
         ({"website": "x"}, 0),
         ({"stamp": "\x00"}, 0),
-        ({"key": "damaged"}, 0),
     ],
 )
 def test_what_looks_like_spam_is_accepted_for_review_without_a_proof(data: dict[str, str], sent: int) -> None:
@@ -85,3 +87,9 @@ def test_the_mistakes_of_others_on_one_address_do_not_block_signing_in(db: None,
 def test_ipv4_visitors_of_a_dual_stack_server_have_their_own_limits() -> None:
     assert rules.hash_network("::ffff:192.0.2.1") == rules.hash_network("192.0.2.1")
     assert rules.hash_network("::ffff:192.0.2.1") != rules.hash_network("::ffff:192.0.2.2")
+
+
+def test_a_request_for_help_with_a_damaged_key_is_accepted_under_a_new_one() -> None:
+    form = HelpRequestForm({"stamp": stamp(10), "key": "damaged"}, visitor=rules.Visitor("", 0))
+    assert form.is_valid()
+    assert isinstance(form.cleaned_data["key"], UUID)

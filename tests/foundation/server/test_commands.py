@@ -5,6 +5,10 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 
 def run(folder: Path, *entered: str) -> subprocess.CompletedProcess[str]:
     environment = {**os.environ, "BOUCLE_DATA": str(folder), "DJANGO_SETTINGS_MODULE": "config.settings"}

@@ -24,7 +24,7 @@ from tests.renamed_models import FormerApps
 from tests.together.consultations.anonymity_helpers import panel
 from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.essential, pytest.mark.django_db]
 
 
 def answer(round_: Round, invitation: panel_actions.Invitation) -> None:

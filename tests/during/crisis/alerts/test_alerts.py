@@ -23,6 +23,8 @@ from tests.during.crisis.alerts.alerts_helpers import LOUD, draft, send, write
 from tests.factories import contributions, rooms
 from tests.factories.rooms import Crew
 
+pytestmark = pytest.mark.essential
+
 
 @scenes.scene
 def crew() -> Crew:

@@ -27,6 +27,8 @@ from tests.during.crisis.reports import reports_helpers
 from tests.factories import accounts, contributions, open_items, rooms, situations
 from tests.factories.rooms import Crew
 
+pytestmark = pytest.mark.essential
+
 REASON = "Seul en mairie, adjointe injoignable"
 
 

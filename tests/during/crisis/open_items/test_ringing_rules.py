@@ -14,6 +14,8 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms.models import OutgoingSms
 from tests.factories import accounts, contributions
 
+pytestmark = pytest.mark.essential
+
 NOW = datetime(2026, 7, 1, 12, tzinfo=UTC)
 SEATED, NEAR, OUTSIDER = (User(pk=pk) for pk in (1, 2, 3))
 DUTY = Duty([SEATED], [[NEAR]], [OUTSIDER])

@@ -25,6 +25,8 @@ from tests.during.crisis.people import town
 from tests.factories import addresses, rooms, territories
 from tests.town import checks, world
 
+pytestmark = pytest.mark.essential
+
 COURT, GRIMAUD = "chemin de la Court", "route de Grimaud"
 AROUND_NUMBER_1 = (4.9095, 45.7290, 4.9105, 45.7296)  # with its margin, it holds the first house of the street
 

@@ -23,6 +23,8 @@ from tests.factories import contributions, plans, rooms, situations
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main
 
+pytestmark = pytest.mark.essential
+
 
 @scenes.scene
 def crew() -> rooms.Crew:

@@ -22,6 +22,8 @@ from tests.during.crisis.orders.evacuation_helpers import say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
 from tests.factories import situations
 
+pytestmark = pytest.mark.essential
+
 
 def open_shelter(crew, name="Gymnase Nord", address="2 rue des Tilleuls"):
     draft = opening.ShelterDraft(name, address)

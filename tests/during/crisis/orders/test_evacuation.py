@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from django.test import Client
 from django.urls import reverse
 
@@ -20,6 +21,8 @@ from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
 from tests.factories import accounts
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main
+
+pytestmark = pytest.mark.essential
 
 
 @scenes.scene

@@ -27,7 +27,7 @@ from tests.factories import plan_entries, plans
 from tests.factories.orders import approve, draft_order, draft_return, give_order, order_return
 from tests.roles import read_main
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("gateway")]
+pytestmark = [pytest.mark.essential, pytest.mark.usefixtures("gateway")]
 COURT = "chemin de la Court"
 GAS = {"kind": "confined", "event": "gas"}
 

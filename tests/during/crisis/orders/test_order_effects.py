@@ -1,11 +1,15 @@
 """What an order or a round does to those who are already on the list."""
 
+import pytest
+
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.orders.actions import roll
 from boucle.during.crisis.people.actions import rounds
 from tests.during.crisis.orders.public_orders import give
 from tests.during.crisis.people.town import evacuate, find
+
+pytestmark = pytest.mark.essential
 
 COURT = "chemin de la Court"
 

@@ -29,6 +29,8 @@ from tests.factories.lesson_pages import client_for
 from tests.factories.orders import approve, draft_order, draft_return, give_order, order_return
 from tests.roles import read_main
 
+pytestmark = pytest.mark.essential
+
 COURT, GRIMAUD, TILLEULS = "chemin de la Court", "route de Grimaud", "rue des Tilleuls"
 NUMBERS = {COURT: "+33639980011", GRIMAUD: "+33639980012", TILLEULS: "+33639980013"}
 SQUARE = "45.7295,4.9095 45.7295,4.9108 45.7309,4.9108 45.7309,4.9095"  # around the chemin de la Court

@@ -28,6 +28,8 @@ from tests.during.crisis.people.town import BRON, HOUSES
 from tests.factories import addresses, contributions
 from tests.site import axe
 
+pytestmark = pytest.mark.essential
+
 COURT, GRIMAUD = "chemin de la Court", "route de Grimaud"
 WAIT, HOME = "N’évacuez que sur ordre.", "Vous pouvez rentrer chez vous"
 PAGES = ("/t/bron/", "/t/bron/alerts/", "/t/bron/s/feu/")

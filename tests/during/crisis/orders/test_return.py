@@ -18,7 +18,7 @@ from tests.during.crisis.people.news import helpers
 from tests.during.crisis.people.town import find, tally, url
 from tests.roles import read_main
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.essential
 HOME = "2 route de Grimaud"
 PIERRE = {"name": "Hansenne Pierre", "size": 2, "address": "1 place Haute", "whereabouts": "à Verviers"}
 

@@ -25,6 +25,8 @@ from tests.during.crisis.people import town
 from tests.during.crisis.people.live_list_helpers import register
 from tests.factories import addresses
 
+pytestmark = pytest.mark.essential
+
 
 def correct(crew, name, address, remarks=""):
     person = RegisteredPerson.objects.get(contact__name=name)

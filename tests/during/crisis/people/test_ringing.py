@@ -27,6 +27,8 @@ from tests.during.crisis.people.mentions_helpers import answer, call_about, coun
 from tests.during.crisis.people.ringing_helpers import receive
 from tests.roles import read_main
 
+pytestmark = pytest.mark.essential
+
 MAYOR, OPERATOR = "+33639980071", "+33639980072"
 BOTH = {MAYOR, OPERATOR}
 TRAPPED = "Ma mère est coincée dans la cave, l’eau monte"

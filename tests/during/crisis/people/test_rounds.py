@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from django.urls import reverse
 
 from boucle.during.cases import tally as cases_tally
@@ -16,6 +17,8 @@ from tests.during.crisis.people.town import evacuate, find, url
 from tests.factories import mutual_aid, situations
 from tests.foundation.sms.helpers import reply
 from tests.roles import read_main
+
+pytestmark = pytest.mark.essential
 
 
 def test_one_call_does_not_make_somebody_safe_for_a_week(crew, mayor):

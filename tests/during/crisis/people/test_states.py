@@ -14,6 +14,8 @@ from tests.during.crisis.people import town
 from tests.during.crisis.people.town import check_in, find, tally, url
 from tests.roles import Element, read_main
 
+pytestmark = pytest.mark.essential
+
 
 @scenes.scene
 def evacuation(crew):

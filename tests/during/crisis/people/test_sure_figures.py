@@ -1,5 +1,7 @@
 """Each figure stays true, or leads to the people whom it doubts, as news of one household comes from several sides."""
 
+import pytest
+
 from boucle.during.cases.actions import links, reports, status
 from boucle.during.cases.enums import CaseKind, CaseState, StatusSource
 from boucle.during.cases.models import Case
@@ -12,6 +14,8 @@ from tests import scenes
 from tests.during.crisis.people.news import helpers
 from tests.factories import open_items
 from tests.factories.lesson_pages import client_for
+
+pytestmark = pytest.mark.essential
 
 
 @scenes.scene

@@ -16,7 +16,7 @@ from tests.during.crisis.people.news.helpers import INSIDE, LUC, OUTSIDE, call, 
 from tests.factories import orders
 from tests.front import read_form
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.essential
 
 ROUTES = [
     ("danger", OUTSIDE, "help", ["signal!"]),
