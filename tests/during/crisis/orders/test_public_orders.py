@@ -22,6 +22,7 @@ from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.actions import invalidate_pages
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories.addresses import refresh
 from tests import scenes
 from tests.during.crisis.orders.public_orders import LEAVE, alert, end, give, post, read, start_crisis
 from tests.during.crisis.people.town import BRON, HOUSES
@@ -221,3 +222,14 @@ def expect_both_crises(page):
         page.goto(url)
         for words in (LEAVE, "Restez chez vous."):
             expect(page.get_by_text(words)).to_be_in_viewport(ratio=1)
+
+
+def test_an_upgrade_links_an_old_alert_only_to_the_order_in_force_that_has_its_area(room):
+    end(give(room, GRIMAUD))
+    zone = give(room, COURT)
+    sent = [alert(room, "Feu", step) for step in (LEAVE, LEAVE, WAIT)]
+    for each, street in zip(sent, (COURT, GRIMAUD, COURT), strict=True):
+        room.alerts.filter(pk=each.pk).update(streets=[street], stretches=None)
+    room.zones.update(stretches=None)
+    refresh.read_missing()
+    assert [each.zone for each in room.alerts.order_by("pk")] == [zone, None, None]

@@ -175,7 +175,7 @@ def cancel_alert(*, alert: PublicAlert, user: User, reason: str) -> PublicAlert:
 def cancel_alerts_of_order(*, zone: Zone, user: User, **kwargs: Any) -> None:
     """However an order was ended, no alert goes on giving it."""
     for alert in queries.list_order_alerts(zone):
-        if alert.zone_id and not (alert.has_expired and zone.room.situation.is_closed):
+        if not (alert.has_expired and zone.room.situation.is_closed):
             cancel_alert(alert=alert, user=user, reason=site_gettext("The order has ended."))
 
 

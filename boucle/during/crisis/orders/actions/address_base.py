@@ -27,7 +27,7 @@ def store_street_keys(**kwargs: Any) -> None:
     for alert in PublicAlert.objects.filter(stretches__isnull=True):
         _read_published(alert)
         bulk_update([alert], ["streets", "stretches"])
-    for zone in Zone.objects.filter(stretches__isnull=True).order_by("-pk"):  # the latest order of an area first
+    for zone in Zone.objects.filter(stretches__isnull=True):
         _read_published(zone)
         _link_alerts(zone)
         _save_area(zone)
@@ -68,9 +68,9 @@ def follow_cases(*, ids: Sequence[int], **kwargs: Any) -> None:
 
 def _link_alerts(zone: Zone) -> None:
     """Before 0.5, an alert did not refer to the evacuation that it announced: only their areas match."""
-    if not zone.is_evacuation:
+    if zone.ended_at or not zone.is_evacuation:
         return
-    unlinked = zone.room.alerts.filter(zone=None, sent_at__lte=zone.ended_at or clock.now())
+    unlinked = zone.room.alerts.filter(zone=None, sent_at__isnull=False)
     for alert in filter(alerts_queries.is_evacuation, unlinked):
         if alerts_queries.has_area_of(alert, zone):
             alert.zone = zone
