@@ -11,6 +11,7 @@ import hashlib
 import os
 import shutil
 import subprocess
+import time
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from functools import cache
@@ -27,6 +28,7 @@ CACHE_FOLDER = ROOT / "var" / "tests"
 MAX_TEMPLATES = 10  # each branch may have its own migrations, and each released backup has its migrated copy
 MIGRATIONS = ("boucle/**/migrations/*.py", "boucle/foundation/server/schema.py", "boucle/**/tables.sql")
 MIGRATIONS += ("boucle/**/open_items.py", "boucle/**/open_items/**/*.py")  # they declare triggers
+MAX_DEMO_AGE_SECONDS = 35 * 60  # after that, its tasks run late and its lists change order
 # Files that determine the demo data.
 DEMO_INPUTS = (
     "boucle/**/*.py",
@@ -128,14 +130,13 @@ def demo(worker: str) -> Iterator[None]:
 
 
 def get_demo_path(extension: str) -> Path:
-    """Return the file of today's demo, whose dates are relative to the day of seeding. The caller holds its lock."""
+    """Return the file of a recent demo, whose times are relative to its seeding. The caller holds its lock."""
     name = f"demo-{timezone.localdate()}-{fingerprint(DEMO_INPUTS)}.{extension}"
     template = CACHE_FOLDER / name
-    if not template.exists():
+    if not template.exists() or time.time() - template.stat().st_mtime > MAX_DEMO_AGE_SECONDS:
         unfinished = CACHE_FOLDER / f"unfinished-{name}"
         (seed_sqlite_demo if extension == "sqlite3" else seed_postgresql_demo)(unfinished)
         unfinished.rename(template)
-    template.touch()
     for old in list_stale_templates(CACHE_FOLDER.glob(f"demo-*.{extension}")):
         old.unlink()
     return template
@@ -187,7 +188,7 @@ def seed_demo_database(name: str) -> None:
 
     original, wrappers = connection.settings_dict["NAME"], connection.execute_wrappers
     switch_database(name)
-    connection.execute_wrappers = []  # seeding does not count towards a test's query limit
+    connection.execute_wrappers = []  # seeding is no part of the test that asks for it
     try:
         with translation.override("fr"):
             demo_factories.seed_full_demo()
