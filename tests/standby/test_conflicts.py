@@ -6,7 +6,7 @@ import pytest
 from django.db import connection, transaction
 
 from boucle.during.cases.models import Case, StatusUpdate
-from boucle.during.crisis.models import Message, Signal
+from boucle.during.crisis.models import Message, Shelter, Signal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Task
@@ -134,3 +134,7 @@ def test_a_conflict_about_an_account_neither_shows_nor_stores_nor_loses_its_pass
     conflict.refresh_from_db()
     assert conflict.settled_at and HASH not in f"{page} {conflict.changes}"
     assert User.objects.get(pk=crew.press.pk).password == HASH
+
+
+def test_a_related_row_that_has_no_name_is_shown_by_its_number():
+    assert [comparison._name_row(row) for row in (Case(pk=5), Shelter(name="Gymnase"))] == ["5", "Gymnase"]

@@ -27,7 +27,7 @@ def check_safe(night: Night) -> None:
         for case in cases:
             household = night.owners[case.pk]
             if case.state == CaseState.SAFE and case.pk not in night.doubtful:
-                assert night.truths[household].may_be_safe, f"{household.name} (no. {case}) is wrongly safe."
+                assert night.truths[household].may_be_safe, f"{household.name} (no. {case.pk}) is wrongly safe."
         heard = {night.owners[case.pk] for case in cases if case.state == CaseState.SAFE or case.counts}
         limit, safe = sum(each.size for each in heard), tally.count_cases(crisis).safe
         assert safe <= limit, f"{crisis} counts {safe} people as safe, but has good news of {limit} at most."
@@ -38,7 +38,7 @@ def check_counted_once(night: Night) -> None:
     for crisis in night.crises:
         by_household = defaultdict(list)
         for row in queries.select_all(crisis).filter(queries.IS_NAMED):
-            assert night.owners[row.pk] == night.owners[row.root_id], f"No. {row} is linked to another household."
+            assert night.owners[row.pk] == night.owners[row.root_id], f"No. {row.pk} is linked to another household."
             by_household[night.owners[row.pk]] += [row.pk] * (row.merged_into_id is None)
         for household, ids in by_household.items():
             unquestioned = set(ids) - night.doubtful

@@ -92,7 +92,7 @@ def visit(night: Night, household: Household) -> None:
     if not cases:
         return
     case, status = night.town.rng.choice(cases), night.town.rng.choice(["left", "left", "missing", "hospital"])
-    night.town.note(f"{crisis} visits {household.name}, {household.address} (no. {case}): {status}.")
+    night.town.note(f"{crisis} visits {household.name}, {household.address} (no. {case.pk}): {status}.")
     secretary = night.get_secretary(crisis)
     secretary.submit(secretary.get(_get_url(crisis, case)), "note", status=status, source="door")
     night.hear(household, is_well=status == "left")
@@ -129,7 +129,7 @@ def answer_question(night: Night, crisis) -> None:
         return
     case, secretary = night.town.rng.choice(questions), night.get_secretary(crisis)
     is_same = night.owners[case.pk] == night.owners[case.similar_to_id]
-    night.town.note(f"{crisis} says that no. {case} {'is' if is_same else 'is not'} no. {case.similar_to_id}.")
+    night.town.note(f"{crisis} says that no. {case.pk} {'is' if is_same else 'is not'} no. {case.similar_to_id}.")
     route = "party_link" if is_same else "party_unlink"
     secretary.press(_get_url(crisis, case, route), other=case.similar_to_id)
 

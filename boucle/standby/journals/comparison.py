@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
+from django.db.models import Model
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -169,7 +170,10 @@ def _format_value(field: Any, value: Any) -> str:
 def _name_row(row: Any) -> str:
     if row is None:
         return _("no longer on the site")
-    return row.situation.name if isinstance(row, Room) else str(row)
+    if isinstance(row, Room):
+        return row.situation.name
+    has_name = row.__class__.__str__ is not Model.__str__
+    return str(row if has_name else row.pk)
 
 
 def _list_texts(value: Any) -> list[str]:
