@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.contrib import messages
 from django.core.exceptions import BadRequest
 from django.http import HttpResponseBase
 from django.urls import reverse
@@ -89,16 +88,12 @@ def recompute_schedule(request: MemberRequest, slug: str, schedule: str) -> Http
     """Queue a computation with another seed or number of draws. `whole=1` includes private services."""
     inventory, user = access.get_managed_inventory(request, slug)
     outage_schedule = access.get_schedule_or_404(inventory, schedule)
-    form = ComputeForm(request.POST)
-    if not form.is_valid():
-        messages.error(request, " ".join(str(error) for errors in form.errors.values() for error in errors))
-        return access.redirect_to("schedule", inventory, outage_schedule.slug)
     is_whole = request.POST.get("whole") == "1"
-    form_pages.run_with_message(
-        request,
-        _("The calculation is running. This page shows its progress."),
-        lambda: runs_actions.queue_computation(
-            schedule=outage_schedule, user=user, is_whole=is_whole, **form.cleaned_data
-        ),
-    )
+
+    def queue() -> None:
+        options = form_pages.clean_or_refuse(ComputeForm(request.POST))
+        runs_actions.queue_computation(schedule=outage_schedule, user=user, is_whole=is_whole, **options)
+
+    if not form_pages.run_with_message(request, _("The calculation is running. This page shows its progress."), queue):
+        return access.redirect_to("schedule", inventory, outage_schedule.slug)
     return access.redirect_to("run_whole" if is_whole else "run", inventory, outage_schedule.slug)

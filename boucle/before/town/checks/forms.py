@@ -45,8 +45,8 @@ class HolderForm(NameChangeMixin, forms.Form):
     def get_details(self) -> ContactDetails:
         return ContactDetails(**{name: self.cleaned_data[name] for name in ("name", "phone", "email")})
 
-    def mark_conflict(self) -> None:
-        """Show what was saved meanwhile. If the form is sent again, it replaces that."""
+    def mark_conflict(self) -> str:
+        """Say what was saved meanwhile. If the form is sent again, it replaces that."""
         current = self.initial["seen"]
-        self.add_error(None, _("Saved in the meantime: %(details)s") % {"details": current})
         self.data = {**self.data.dict(), "seen": current}  # type: ignore[attr-defined]  # data is a QueryDict
+        return _("Saved in the meantime: %(details)s") % {"details": current}

@@ -5,6 +5,7 @@ from collections import defaultdict
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
@@ -20,6 +21,7 @@ from boucle.before.town.records.actions.locking import StaleEntryError
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, form_pages, page_cache
+from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.fields import ListField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
@@ -94,19 +96,21 @@ def edit_holder(request: MemberRequest, slug: str, number: int) -> HttpResponseB
         actions.confirm_holder(holder=holder, user=request.user)
         return redirect("town:check", slug)
     form = HolderForm(form_pages.get_post_data(request), holder=holder, editor=request.user)
-    if _save(form, holder, request.user):
-        messages.success(request, _("Your changes are saved."))
-        return redirect("town:check", slug)
-    roles = [
-        views.build_row(each, types.BY_MODEL[type(each)]) for each in records_queries.list_roles([holder.contact_id])
-    ]
-    context = {"place": town, "holder": holder, "form": form, "roles": roles}
-    return render(request, "town/holder.html", context, status=form_pages.get_form_status(form))
+    roles = records_queries.list_roles([holder.contact_id])
+    return form_pages.form_page(
+        request,
+        form,
+        save=lambda _data: _save(form, holder, request.user),
+        success=_("Your changes are saved."),
+        next_url=reverse("town:check", args=[slug]),
+        template="town/holder.html",
+        place=town,
+        holder=holder,
+        roles=[views.build_row(each, types.BY_MODEL[type(each)]) for each in roles],
+    )
 
 
-def _save(form: HolderForm, holder: Holder, user: User | None) -> bool:
-    if not form.is_valid():
-        return False
+def _save(form: HolderForm, holder: Holder, user: User | None) -> None:
     details = form.get_details()
     seen = form.cleaned_data["seen"]
     try:
@@ -114,10 +118,8 @@ def _save(form: HolderForm, holder: Holder, user: User | None) -> bool:
             actions.replace_holder(holder=holder, user=user, details=details, seen=seen, ended_scopes=form.ended_scopes)
         else:
             actions.confirm_holder(holder=holder, user=user, details=details, seen=seen)
-    except StaleEntryError:
-        form.mark_conflict()
-        return False
-    return True
+    except StaleEntryError as error:
+        raise NotAllowedError(form.mark_conflict()) from error
 
 
 @never_cache
@@ -131,13 +133,14 @@ def check_own_details(request: HttpRequest, token: str) -> HttpResponse:
         actions.report_departure(holder=holder)
         return redirect(f"{request.path}?done")
     form = HolderForm(form_pages.get_post_data(request), holder=holder)
-    if _save(form, holder, None):
-        return redirect(f"{request.path}?done")
-    context = {
-        "holder": holder,
-        "form": form,
-        "roles": records_queries.list_roles([holder.contact_id]),
-        "is_done": "done" in request.GET and (holder.has_left or holder.checked_on == clock.today()),
-    }
-    response = render(request, "town/own_check.html", context, status=form_pages.get_form_status(form))
+    response = form_pages.form_page(
+        request,
+        form,
+        save=lambda _data: _save(form, holder, None),
+        next_url=f"{request.path}?done",
+        template="town/own_check.html",
+        holder=holder,
+        roles=records_queries.list_roles([holder.contact_id]),
+        is_done="done" in request.GET and (holder.has_left or holder.checked_on == clock.today()),
+    )
     return page_cache.mark_private(response)

@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.contrib import messages
 from django.db import transaction
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
@@ -17,7 +16,6 @@ from boucle.before.town.records.base_form import EntryForm, build_entry_form
 from boucle.before.town.records.sets import EntrySet
 from boucle.foundation.accounts.views.current_user import MemberRequest
 from boucle.foundation.core import form_pages
-from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.params import get_seen
@@ -72,15 +70,19 @@ def edit_entry(
     form.editor = request.user
     if (initial := form.build_preview()) is not None:
         return _render_form(request, build_entry_form(entry_set, instance=entry, initial=initial), entry)
-    if form.is_valid() and _update_from_form(request, form, entry):
-        messages.success(request, _("“%(name)s” is saved.") % {"name": form.instance})
-        return redirect(next_url or entry_set.build_url())
-    return _render_form(request, form, entry, lede)
+    return form_pages.form_page(
+        request,
+        form,
+        save=lambda _data: _update_from_form(request, form, entry),
+        success=lambda _none: _("“%(name)s” is saved.") % {"name": form.instance},
+        next_url=next_url or entry_set.build_url(),
+        render_form=lambda: _render_form(request, form, entry, lede),
+    )
 
 
 @transaction.atomic
-def _update_from_form(request: MemberRequest, form: EntryForm, entry: Entry) -> bool:
-    """Turn the action's errors into form errors. After an edit conflict, the form can be resubmitted."""
+def _update_from_form(request: MemberRequest, form: EntryForm, entry: Entry) -> None:
+    """After an edit conflict, the form can be resubmitted."""
     try:
         saved = editing.update_entry(
             entry_set=form.entry_set,
@@ -91,14 +93,11 @@ def _update_from_form(request: MemberRequest, form: EntryForm, entry: Entry) -> 
             is_correction=form.is_correction,
             seen=form.cleaned_data["seen"],
         )
-    except NotAllowedError as error:
-        form.add_error(None, str(error))
-        if isinstance(error, StaleEntryError):
-            form.mark_conflict(type(entry)._default_manager.get(pk=entry.pk).version)
-        return False
+    except StaleEntryError:
+        form.mark_conflict(type(entry)._default_manager.get(pk=entry.pk).version)
+        raise
     _save_account(form, saved)
     successors.end_access(scopes=form.ended_scopes, user=request.user)
-    return True
 
 
 def _render_form(request: MemberRequest, form: EntryForm, entry: Entry | None = None, lede: str = "") -> HttpResponse:

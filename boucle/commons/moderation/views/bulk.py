@@ -1,5 +1,7 @@
 """Bulk decisions, with a result per item."""
 
+from typing import Any
+
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -13,6 +15,7 @@ from boucle.commons.moderation.queries import queue as moderation_queue
 from boucle.commons.moderation.views import workspace
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import form_pages
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.models import Contribution
 
@@ -23,18 +26,20 @@ MAX_ITEMS = 50  # per page and per decision
 def bulk_decide(request: MemberRequest) -> HttpResponse:
     """Apply one decision to several items of the queue."""
     rules.check_moderate(request.user)
-    if request.method != "POST":
-        return _render_bulk(request, BulkForm())
-    form = BulkForm(request.POST)
+    form = BulkForm(form_pages.get_post_data(request))
     chosen = request.POST.getlist("item")[:MAX_ITEMS]
-    if not chosen:
+    if form.is_bound and not chosen:
         form.add_error(None, _("Tick at least one listing."))
-    if not form.is_valid():
-        return _render_bulk(request, form, chosen=chosen, status=422)
-    return _decide_and_render_report(request, form, chosen)
+    return form_pages.form_page(
+        request,
+        form,
+        save=lambda _data: _decide(request, form, chosen),
+        next_url=lambda report: render(request, "moderation/bulk_report.html", report),
+        render_form=lambda: _render_bulk(request, form, chosen=chosen, status=form_pages.get_form_status(form)),
+    )
 
 
-def _decide_and_render_report(request: HttpRequest, form: BulkForm, chosen: list[str]) -> HttpResponse:
+def _decide(request: HttpRequest, form: BulkForm, chosen: list[str]) -> dict[str, Any]:
     user = current_user.get_member(request)
     seen = dict(_parse_choice(each) for each in chosen)
     contributions = _list_visible(request, list(seen))
@@ -46,13 +51,12 @@ def _decide_and_render_report(request: HttpRequest, form: BulkForm, chosen: list
         reason=form.cleaned_data["reason"],
     )
     done = [outcome for outcome in outcomes if not outcome.error]
-    context = workspace.set_subpage_context(request) | {
+    return workspace.set_subpage_context(request) | {
         "verb": form.cleaned_data["verb"],
         "done": done,
         "refused": [outcome for outcome in outcomes if outcome.error],
         "gone": len(seen) - len(contributions),
     }
-    return render(request, "moderation/bulk_report.html", context)
 
 
 def _parse_choice(value: str) -> tuple[str, int | None]:

@@ -2,10 +2,8 @@
 
 from typing import Any
 
-from django.contrib import messages
 from django.core.exceptions import BadRequest
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
 from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 
@@ -32,14 +30,18 @@ def edit_item(request: MemberRequest, reference: str) -> HttpResponse:
             request, contribution, failure=workspace.DecisionFailure(str(error)), status=409
         )
     form = _build_kind_form(request, contribution)
-    if request.method != "POST" or not form.is_valid():
-        return _render_edit_form(request, contribution, form, status=422 if form.errors else 200)
-    try:
-        lifecycle_actions.revise(contribution=contribution, content=form.content(), by=by, seen=get_seen(request))
-    except rules.NotAllowedError as error:
-        return _render_edit_form(request, contribution, form, error=str(error), status=409)
-    messages.success(request, _("The correction has been saved and submitted for moderation."))
-    return redirect(workspace.build_item_url(contribution, workspace.get_tab(request)))
+    return form_pages.form_page(
+        request,
+        form,
+        save=lambda _data: lifecycle_actions.revise(
+            contribution=contribution, content=form.content(), by=by, seen=get_seen(request)
+        ),
+        success=_("The correction has been saved and submitted for moderation."),
+        next_url=workspace.build_item_url(contribution, workspace.get_tab(request)),
+        template="moderation/edit.html",
+        get_context=lambda: workspace.set_subpage_context(request, contribution),
+        seen=queries.get_version(contribution),
+    )
 
 
 def _build_kind_form(request: HttpRequest, contribution: Contribution) -> Any:
@@ -66,11 +68,3 @@ def _get_bounding_territory(contribution: Contribution) -> Territory:
         if contribution.situation
         else contribution.territory.parent or contribution.territory
     )
-
-
-def _render_edit_form(
-    request: HttpRequest, contribution: Contribution, form: Any, *, error: str = "", status: int = 200
-) -> HttpResponse:
-    context = {"form": form, "error": error, "seen": queries.get_version(contribution)}
-    context |= workspace.set_subpage_context(request, contribution)
-    return render(request, "moderation/edit.html", context, status=status)

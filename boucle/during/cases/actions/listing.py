@@ -110,6 +110,6 @@ def _load_stored(situation: Situation, keys: list[str]) -> dict[str, list[Case]]
 
 
 def _is_same_place(stored: Case, draft: Case, situation: Situation) -> bool:
-    """Earlier releases filed a group's cases under the group, whatever their commune."""
+    """A case filed under the group names no commune, as when the group recorded a site that its commune has too."""
     is_unplaced = (stored.situation_id, stored.territory_id) == (situation.pk, situation.territory_id)
     return draft.origin not in LOCAL_ORIGINS or stored.territory_id == draft.territory_id or is_unplaced

@@ -22,7 +22,7 @@ from boucle.during.mutual_aid.matching.actions import workflow
 from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, form_keys, ids
+from boucle.foundation.core import clock, ids
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.models import Contact
@@ -61,7 +61,7 @@ def add_case(
     `place` is a resident's commune, or their group if they named none.
     """
     origin = "self" if report.source == StatusSource.SELF else "staff"
-    key = f"{origin}:{form_keys.derive(form_key, draft, report.status, report.place, report.note)}"
+    key = f"{origin}:{form_key}"
     case, is_new = add_row(situation=situation, draft=draft, key=key, place=place)
     return reports.record(case=case, report=report) if is_new else case
 

@@ -22,22 +22,22 @@ def start_crisis(request: HttpRequest, slug: str) -> HttpResponseBase:
         scenarios=queries.list_scenarios(territory, user),
         initial={name: request.GET.get(name, "") for name in ("event", "nature")},
     )
-    same = None
-    status = form_pages.get_form_status(form)
-    if form.is_valid():
-        try:
-            situation = start.start_crisis(territory=territory, user=user, draft=form.build_draft())
-        except start.SameCrisisError as error:
-            same = error.situation
-            status = form_pages.STATUS_CONFLICT
-        else:
-            return redirect("crisis:board", situation.pk)
     running = list(queries.select_running(territory))
+    template = "crisis/workspace/start.html"
     context = {
-        "form": form,
-        "same": same,
         "running": running,
         "joinable": [each for each in running if start.can_join(user, each)],
         "has_sms_gateway": sms_queries.has_gateway(),
     }
-    return render(request, "crisis/workspace/start.html", context, status=status)
+    try:
+        return form_pages.form_page(
+            request,
+            form,
+            save=lambda _data: start.start_crisis(territory=territory, user=user, draft=form.build_draft()),
+            next_url=lambda situation: redirect("crisis:board", situation.pk),
+            template=template,
+            get_context=lambda: context,
+        )
+    except start.SameCrisisError as error:
+        question = {**context, "form": form, "same": error.situation}
+        return render(request, template, question, status=form_pages.STATUS_CONFLICT)

@@ -134,43 +134,29 @@ def join_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
         request.POST if request.method == "POST" and ("drawn" in request.POST or not (groups or by_email)) else None
     )
     form = JoinForm(submitted, groups=groups, by_email=by_email)
-    if submitted is None:
-        return _render_join_form(request, consultation, form)
-    if not form.is_valid():
-        return _render_join_form(request, consultation, form, status=422)
+    return form_pages.form_page(
+        request,
+        form,
+        save=lambda _data: _join_and_respond(request, consultation, form),
+        next_url=page_cache.mark_private,
+        template="consultations/participate/join.html",
+        row=consultation,
+        may_join=consultation.access != Access.PANEL and not consultation.is_over,
+    )
+
+
+def _join_and_respond(request: HttpRequest, consultation: Consultation, form: JoinForm) -> HttpResponse:
     if not actions.consume_join_quota(request):
-        form.add_error(None, _("Too many people have joined from your network this hour. Try again in an hour."))
-        return _render_join_form(request, consultation, form, status=429)
-    try:
-        return _join_and_respond(request, consultation, form)
-    except NotAllowedError as error:
-        form.add_error(None, str(error))
-        return _render_join_form(request, consultation, form, status=409)
-
-
-def _join_and_respond(request: HttpRequest, consultation: Consultation, form: JoinForm) -> HttpResponseBase:
+        raise ThrottledError(_("Too many people have joined from your network this hour. Try again in an hour."))
     if consultation.access == Access.MAIL:
         panel_actions.sign_up(consultation=consultation, email=form.cleaned_data["email"], group=form.group())
-        return page_cache.mark_private(
-            render(request, "consultations/participate/email_sent.html", {"row": consultation})
-        )
+        return render(request, "consultations/participate/email_sent.html", {"row": consultation})
     _participant, code = answers.join_consultation(
         consultation=consultation, group=form.group(), code=form.cleaned_data["drawn"]
     )
     response = redirect("consultations:link", code)
     cookies.set_code_cookies(request, response, consultation, code)
-    return page_cache.mark_private(response)
-
-
-def _render_join_form(
-    request: HttpRequest, consultation: Consultation, form: JoinForm, *, status: int = 200
-) -> HttpResponse:
-    context = {
-        "row": consultation,
-        "form": form,
-        "may_join": consultation.access != Access.PANEL and not consultation.is_over,
-    }
-    return render(request, "consultations/participate/join.html", context, status=status)
+    return response
 
 
 @never_cache
