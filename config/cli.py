@@ -18,12 +18,12 @@ from django.core.management import (
     CommandError,
     ManagementUtility,
     get_commands,
-    load_command_class,
 )
 from django.db import DatabaseError, connection
 from django.utils.translation import gettext as _
 
-from config.environment import LANGUAGE, ROOT, InvalidNumberError
+from config import command_list
+from config.environment import ROOT, InvalidNumberError, get_language
 
 GC_THRESHOLD = 20_000  # allocations between collections; migrations and imports create many short-lived objects
 TRACEBACK_FLAG = "--traceback"  # makes Django re-raise CommandError instead of printing it with its class name
@@ -88,7 +88,7 @@ def run_command(arguments: list[str]) -> None:
     # fast group, because Django offers --skip-checks only if a command has checks.
     BaseCommand.requires_system_checks = [checks.Tags.files]
     if arguments in ([], ["help"], ["--help"], ["-h"]):
-        _print_help()
+        sys.stdout.write("\n".join(command_list.iter_lines()) + "\n")
         return
     if arguments in (["version"], ["--version"]):
         sys.stdout.write(f"{metadata.version('boucle')}\n")
@@ -106,7 +106,7 @@ def _is_unexpected(error: Exception) -> bool:
 
 def _format_error(error: Exception) -> str:
     if not settings.configured:  # the settings themselves failed to load
-        settings.configure(LANGUAGE_CODE=LANGUAGE, LOCALE_PATHS=[ROOT / "boucle/foundation/server/locale"])
+        settings.configure(LANGUAGE_CODE=get_language(), LOCALE_PATHS=[ROOT / "boucle/foundation/server/locale"])
         django.setup()
     if isinstance(error, InvalidNumberError):
         return _("%(name)s must be a number, and is “%(value)s”.") % {"name": error.name, "value": error.value}
@@ -116,16 +116,6 @@ def _format_error(error: Exception) -> str:
         return format_filesystem_error(error)
     first_line = str(error).splitlines()[0] if str(error) else type(error).__name__
     return _("Database error: %(error)s. To find out what to do: boucle doctor") % {"error": first_line}
-
-
-def _print_help() -> None:
-    django.setup()
-    ours = sorted(name for name, app in get_commands().items() if str(app).startswith("boucle."))
-    sys.stdout.write("boucle COMMAND, or boucle COMMAND --help for its options\n\n")
-    for name in ours:
-        if summary := load_command_class(str(get_commands()[name]), name).help:
-            sys.stdout.write(f"  {name:<12} {summary}\n")
-    sys.stdout.write("\nDjango's own commands answer too: boucle help --commands lists them all.\n")
 
 
 if __name__ == "__main__":

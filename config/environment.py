@@ -13,7 +13,6 @@ from urllib.parse import parse_qsl, unquote, urlsplit
 
 ROOT = Path(__file__).resolve().parent.parent
 SYSTEM_DATA_DIR = Path("/var/lib/boucle")
-LANGUAGE = "fr"  # of the site and of command output
 
 # Names accepted by `BOUCLE_MAP`: tile URL and required attribution.
 TILE_SERVERS = {
@@ -57,6 +56,11 @@ def get_str(name: str, default: str = "") -> str:
 def get_bool(name: str, default: bool = False) -> bool:
     value = get_str(name)
     return default if not value else value.lower() in {"1", "true", "yes", "on", "oui"}
+
+
+def get_language() -> str:
+    """Return the language of the site and of command output. Only the demo has another than French."""
+    return "en" if get_bool("BOUCLE_DEMO") and get_str("BOUCLE_DEMO_LANGUAGE") == "en" else "fr"
 
 
 class InvalidNumberError(ValueError):

@@ -183,7 +183,7 @@ CACHES = {"default": environment.build_cache_settings(DATA, DATABASES["default"]
 
 # Languages: French first, English complete
 
-LANGUAGE_CODE = environment.LANGUAGE
+LANGUAGE_CODE = environment.get_language()
 LANGUAGES = [("fr", _("French")), ("en", _("English"))]
 LOCALE_PATHS = [ROOT / "locale"]
 LANGUAGE_COOKIE_NAME = "language"

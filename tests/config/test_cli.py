@@ -112,3 +112,11 @@ def test_a_former_command_name_works_but_is_not_listed(capsys, former, name):
     assert (name in listed, former in listed) == (True, False)
     app = get_commands()[name]
     assert isinstance(load_command_class(app, former), type(load_command_class(app, name)))
+
+
+def test_help_groups_every_command_from_start_to_the_generators(capsys):
+    cli.run_command(["--help"])
+    listed = dict(line.split(maxsplit=1) for line in capsys.readouterr().out.splitlines() if line.startswith(" "))
+    ours = {name: load_command_class(app, name).help for name, app in get_commands().items() if "boucle." in app}
+    assert listed == {name: summary for name, summary in ours.items() if summary}
+    assert (next(iter(listed)), list(listed)[-3:]) == ("start", ["reference", "lifecycle", "plans"])

@@ -20,6 +20,7 @@ def run(folder: Path, *entered: str) -> subprocess.CompletedProcess[str]:
 def test_help_lists_our_commands_with_what_they_do(tmp_path: Path) -> None:
     output = run(tmp_path, "--help").stdout
     assert "  start        Start Boucle." in output
+    assert not list(tmp_path.iterdir())
     assert "collectstatic" not in output and "collectstatic" in run(tmp_path, "help", "--commands").stdout
 
 
