@@ -10,6 +10,7 @@ from boucle.foundation.documents import engine as documents_engine
 
 WORD = re.compile(r"\S+\s*|\s+")
 PARAGRAPH = re.compile(r"[^\n]+\n*|\n+")
+CONTEXT_WORDS = 12
 MIN_SIMILARITY = 0.4  # below this, showing both texts whole is clearer than a diff
 
 
@@ -60,6 +61,20 @@ def _iter_chunks(matcher: "SequenceMatcher[str]", old: Sequence[str], new: Seque
 def exclude_chunks(chunks: Sequence[DiffChunk], without: str) -> list[DiffChunk]:
     """Return one side of a diff. Leave out `new` chunks to get the old text, and `gone` chunks for the new text."""
     return [chunk for chunk in chunks if chunk.kind != without]
+
+
+def trim_context(chunks: Sequence[DiffChunk]) -> list[DiffChunk]:
+    """Keep only a few unchanged words before the first change and after the last."""
+    changed = [index for index, chunk in enumerate(chunks) if chunk.kind != "same"]
+    if not changed:
+        return list(chunks)
+    head = WORD.findall("".join(chunk.text for chunk in chunks[: changed[0]]))
+    tail = WORD.findall("".join(chunk.text for chunk in chunks[changed[-1] + 1 :]))
+    if len(head) > CONTEXT_WORDS:
+        head = ["… ", *head[-CONTEXT_WORDS:]]
+    if len(tail) > CONTEXT_WORDS:
+        tail = [*tail[:CONTEXT_WORDS], "…"]
+    return [DiffChunk("same", "".join(head)), *chunks[changed[0] : changed[-1] + 1], DiffChunk("same", "".join(tail))]
 
 
 def render_markdown(chunks: Iterable[DiffChunk]) -> str:

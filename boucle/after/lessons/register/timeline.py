@@ -43,6 +43,14 @@ class ChangeDisplay:
     def is_new(self) -> bool:
         return self.change.section_id is not None and not self.change.before
 
+    @property
+    def old_passage(self) -> list[moderation_engine.DiffChunk]:
+        return moderation_engine.exclude_chunks(moderation_engine.trim_context(self.pieces), "new")
+
+    @property
+    def new_passage(self) -> list[moderation_engine.DiffChunk]:
+        return moderation_engine.exclude_chunks(moderation_engine.trim_context(self.pieces), "gone")
+
 
 @dataclass(frozen=True)
 class LessonTimeline:
