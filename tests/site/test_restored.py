@@ -163,3 +163,9 @@ def test_a_teams_rescue_waits_on_the_phone_then_is_to_phone_in_then_arrives(page
     page.reload()
     expect(banner).to_contain_text("Tout a été envoyé")
     assert Case.objects.filter(status="help").exists()
+
+
+def test_the_alerts_feed_says_what_it_may_lack(crew, client):
+    made_at = mark_restored()
+    feed = client.get(reverse("crisis:alerts_feed", args=[crew.room.situation.territory.slug]))
+    assert formatting.format_long_datetime(made_at) in feed.text

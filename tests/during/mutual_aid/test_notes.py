@@ -14,6 +14,8 @@ from boucle.during.mutual_aid.models import Offer
 from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.during.mutual_aid.register import parser
 from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.rules import Principal
 from boucle.foundation.privacy import access
 from tests.factories import accounts, mutual_aid
 from tests.foundation.sms.helpers import reply
@@ -146,3 +148,13 @@ def test_a_summary_never_names_the_neighbour_for_whom_help_is_asked(summary):
     need, _ = mutual_aid.need(place, "Pour mon voisin M. Albert Roux : des courses lundi")
     with pytest.raises(workflow.ProposalFormError):
         workflow.propose_match(need=need, offer=mutual_aid.offer(place)[0], user=None, summary=summary)
+
+
+def test_a_volunteer_who_withdraws_stops_reading_the_request_before_the_worker_runs(pair):
+    match, _url = pair
+    assert disclosure.build_visible_match(match, is_helper=True).text
+    offer = match.offer.contribution
+    lifecycle_actions.withdraw(contribution=offer, by=Principal(author_of=offer.uid))
+    offer.refresh_from_db()
+    seen = disclosure.build_visible_match(match, is_helper=True)
+    assert (seen.street, seen.text) == ("", "")

@@ -39,6 +39,17 @@ def share(*, situation: Situation, case_ids: Iterable[int]) -> None:
         status.announce(situation.pk)
 
 
+def keep_at_home(*, case: Case, former_ids: Iterable[int]) -> None:
+    """A commune still counts the resident whom its group takes on."""
+    if case.territory_id == case.situation.territory_id:
+        return
+    for home in Situation.objects.running().filter(pk__in=former_ids, territory=case.territory_id):
+        listings = [
+            Listing(case=case, situation=each, is_ordered=case.is_evacuating) for each in (home, case.situation)
+        ]
+        Listing.objects.bulk_create(listings, ignore_conflicts=True)
+
+
 def share_if_granted(*, situation: Situation, case: Case) -> bool:
     """Share a case on a guess, unless the commune that holds it keeps its names from this group. Return whether."""
     refusing = list_refusing(situation.territory, GroupAccess.ACT)

@@ -43,7 +43,7 @@ class Migration(migrations.Migration):
                 ('taken_until', models.DateTimeField(blank=True, null=True)),
                 ('status', models.CharField(choices=[('help', 'Needs help'), ('missing', 'Missing'), ('transport', 'Needs transport'), ('refuses', 'Refuses to leave'), ('to_warn', 'To warn'), ('warned', 'Warned'), ('deceased', 'Deceased'), ('hospital', 'Injured or in hospital'), ('left', 'Left'), ('arrived', 'Arrived'), ('well', 'Safe and well')], default='to_warn', max_length=9)),
                 ('status_at', models.DateTimeField(blank=True, null=True)),
-                ('source', models.CharField(blank=True, choices=[('staff', 'crisis team'), ('call', 'phone call'), ('door', 'visit on site'), ('shelter', 'shelter register'), ('sms', 'self-declared by SMS'), ('self', 'self-declared'), ('signal', 'call or report'), ('request', 'request for help'), ('order', 'new order'), ('round', 'new round')], max_length=7)),
+                ('source', models.CharField(blank=True, choices=[('staff', 'crisis team'), ('call', 'phone call'), ('door', 'visit on site'), ('shelter', 'shelter register'), ('sms', 'declared by SMS'), ('self', 'declared'), ('signal', 'call or report'), ('request', 'request for help'), ('order', 'new order'), ('round', 'new round')], max_length=7)),
                 ('place', models.CharField(blank=True, max_length=200)),
                 ('expires_at', models.DateTimeField(blank=True, null=True)),
                 ('rival', models.CharField(blank=True, choices=[('help', 'Needs help'), ('missing', 'Missing'), ('transport', 'Needs transport'), ('refuses', 'Refuses to leave'), ('to_warn', 'To warn'), ('warned', 'Warned'), ('deceased', 'Deceased'), ('hospital', 'Injured or in hospital'), ('left', 'Left'), ('arrived', 'Arrived'), ('well', 'Safe and well')], max_length=9)),
@@ -83,7 +83,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('status', models.CharField(blank=True, choices=[('help', 'Needs help'), ('missing', 'Missing'), ('transport', 'Needs transport'), ('refuses', 'Refuses to leave'), ('to_warn', 'To warn'), ('warned', 'Warned'), ('deceased', 'Deceased'), ('hospital', 'Injured or in hospital'), ('left', 'Left'), ('arrived', 'Arrived'), ('well', 'Safe and well')], max_length=9)),
-                ('source', models.CharField(choices=[('staff', 'crisis team'), ('call', 'phone call'), ('door', 'visit on site'), ('shelter', 'shelter register'), ('sms', 'self-declared by SMS'), ('self', 'self-declared'), ('signal', 'call or report'), ('request', 'request for help'), ('order', 'new order'), ('round', 'new round')], max_length=7)),
+                ('source', models.CharField(choices=[('staff', 'crisis team'), ('call', 'phone call'), ('door', 'visit on site'), ('shelter', 'shelter register'), ('sms', 'declared by SMS'), ('self', 'declared'), ('signal', 'call or report'), ('request', 'request for help'), ('order', 'new order'), ('round', 'new round')], max_length=7)),
                 ('at', models.DateTimeField()),
                 ('seen_at', models.DateTimeField(blank=True, null=True)),
                 ('team', models.CharField(blank=True, max_length=60)),

@@ -12,6 +12,7 @@ from xml.etree import ElementTree as Xml
 from django.conf import settings
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from boucle.commons.opendata.exports import atom
 from boucle.during.crisis.alerts import display, queries
@@ -19,6 +20,7 @@ from boucle.during.crisis.alerts.engine import cap_xml
 from boucle.during.crisis.enums import CapStatus
 from boucle.during.crisis.maps.engine import areas
 from boucle.during.crisis.models import PublicAlert
+from boucle.foundation.core import formatting, restores
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Outline, Territory
 
@@ -117,6 +119,9 @@ def render_feed(territory: Territory, alerts: Sequence[PublicAlert], *, title: s
     root = Xml.Element(f"{{{atom.ATOM_NS}}}feed", {atom.XML_LANG: language})
     atom.add_element(root, "id", uuid5(NAMESPACE_URL, url).urn)
     atom.add_element(root, "title", title)
+    if restored_to := restores.get_restored_to():
+        warning = _("After a breakdown, this site may lack the alerts and requests made since %(since)s.")
+        atom.add_element(root, "subtitle", warning % {"since": formatting.format_long_datetime(restored_to)})
     atom.add_element(root, "updated", atom.format_atom_date(max(sent, default=EPOCH)))
     atom.add_element(root, "link", rel="self", type="application/atom+xml", href=url)
     atom.add_element(root, "link", rel="alternate", type="text/html", href=page)

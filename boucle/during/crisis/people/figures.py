@@ -90,7 +90,7 @@ def describe_safe(tally: Tally) -> str:
         return ""
     counts = {"safe": format_state(tally, CaseState.SAFE), "total": format_total(tally)}
     count = tally.self_declared
-    declared = _fill(ngettext("%(count)d self-declared", "%(count)d self-declared", count), count)
+    declared = _fill(ngettext("%(count)d unconfirmed", "%(count)d unconfirmed", count), count)
     return join_notes(_("%(safe)s safe out of %(total)s") % counts, declared, _format_age(tally.oldest_at))
 
 

@@ -226,7 +226,7 @@ def _build_tally_figures(room: Room) -> Iterator[Figure]:
     if tally.addresses:
         yield _build_figure("people.addresses", _("Doors to check"), tally.open_addresses, page)
     if tally.self_declared:
-        yield _build_figure("people.declared", _("Self-declared safe, not confirmed"), tally.self_declared, page)
+        yield _build_figure("people.declared", _("Declared safe, not confirmed"), tally.self_declared, page)
     if tally.oldest_at:
         hours = math.ceil(((room.situation.closed_at or clock.now()) - tally.oldest_at) / timedelta(hours=1))
         yield _build_figure("people.age", _("Longest time since a person was confirmed safe"), max(hours, 1), page, "h")

@@ -6,6 +6,7 @@ from boucle.during.mutual_aid.enums import Event, MatchStatus
 from boucle.during.mutual_aid.matching import identity
 from boucle.during.mutual_aid.models import Match, Need, Note, Notification, Offer
 from boucle.during.mutual_aid.policy.queries import get_safe_trust
+from boucle.foundation.lifecycle.enums import State
 
 
 @dataclass(frozen=True)
@@ -54,7 +55,8 @@ def build_visible_match(match: Match, *, is_helper: bool) -> VisibleMatch:
     request = match.need.contribution
     contact = identity.find_author_contact(request if is_helper else match.offer.contribution)
     name, street = (contact.name, contact.full_address) if contact else ("", "")
-    if match.status != MatchStatus.AGREED or match.is_paused or not match.need.is_open:
+    has_left = match.offer.contribution.state == State.WITHDRAWN  # the worker ends the match later
+    if match.status != MatchStatus.AGREED or match.is_paused or has_left or not match.need.is_open:
         return VisibleMatch(match, is_helper, name)  # the report form names the other side
     sent = {each.mark: each for each in match.notifications.filter(event=Event.NOTE).select_related("email", "sms")}
     notes = [(note, sent.get(str(note.pk))) for note in match.notes.filter(is_withheld=False)]

@@ -9,12 +9,13 @@ from django.urls import reverse
 from lxml import html
 
 from boucle.during.cases import queries as cases_queries
-from boucle.during.cases.actions import closing, links, sharing
+from boucle.during.cases.actions import closing, links, listing, sharing
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseKind, CaseState, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, events
 from boucle.during.crisis.enums import Origin
+from boucle.during.crisis.group import actions as group_actions
 from boucle.during.crisis.group import escalated, queries
 from boucle.during.crisis.models import Signal, SituationReport
 from boucle.during.crisis.open_items import queries as open_items
@@ -263,3 +264,18 @@ def test_a_village_that_lowers_the_groups_rights_takes_its_people_off_the_groups
     visit(hosting.bron).post(url, {"access": GroupAccess.FIGURES})
     assert not cases_queries.select_findable(crisis(hosting.group)).exists()
     assert queries.load_event(crisis(hosting.group)).total.tally.open_people == 1
+
+
+def test_a_village_still_counts_the_resident_whom_its_group_takes_on(hosting):
+    case, group = record(hosting.bron, "Paul Blanc", "help"), crisis(hosting.group)
+    group_actions.take_over(item=case, situation=group, user=hosting.group.lead)
+    assert Case.objects.get().situation == group
+    assert [cases_queries.select_cases(each).count() for each in (crisis(hosting.bron), group)] == [1, 1]
+    assert queries.load_event(group).total.tally.open_people == 1
+
+
+def test_a_site_that_the_group_and_its_commune_both_record_is_listed_once(hosting):
+    for each in (hosting.group, hosting.bron):
+        site = Case(key="site:camping", kind=CaseKind.SITE, size=40, territory=each.place)
+        listing.add_cases(situation=crisis(hosting.group), drafts=[site])
+    assert Case.objects.count() == 1

@@ -254,6 +254,7 @@ def move_case(*, case: Case, situation: Situation) -> None:
     case.taken_until = None
     addresses.EvacuatedZones(situation).place(case)
     case.save()
+    sharing.keep_at_home(case=case, former_ids=former_ids)
     if twin:
         links.link(case=case, other=twin)
     else:
