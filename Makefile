@@ -3,6 +3,10 @@ PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
 PORT ?= 8000
+DEMO_LANGUAGE ?= fr
+DEMO_DATA_fr := var/demo
+DEMO_DATA_en := var/demo-en
+DEMO_DATA = $(or $(DEMO_DATA_$(DEMO_LANGUAGE)),$(error DEMO_LANGUAGE is fr or en))
 PIP := $(BIN)/python -m pip install --quiet --disable-pip-version-check
 COMPILE := $(BIN)/pip-compile --quiet --strip-extras --allow-unsafe --generate-hashes --no-emit-index-url \
 	--no-emit-trusted-host --no-emit-find-links --extra checkout
@@ -44,7 +48,8 @@ $(VENV)/installed-runtime: requirements-runtime.lock pyproject.toml
 
 demo: $(VENV)/installed-runtime
 	@$(BIN)/python -m config.translations
-	@BOUCLE_DEMO=1 BOUCLE_DATA=$${BOUCLE_DATA:-var/demo} BOUCLE_ORIGIN=http://127.0.0.1:$(PORT) $(BIN)/boucle demo --port $(PORT)
+	@BOUCLE_DEMO=1 BOUCLE_DEMO_LANGUAGE=$(DEMO_LANGUAGE) BOUCLE_DATA=$${BOUCLE_DATA:-$(DEMO_DATA)} \
+		BOUCLE_ORIGIN=http://127.0.0.1:$(PORT) $(BIN)/boucle demo --port $(PORT)
 
 test: install
 	@BIN=$(BIN) sh tests/run.sh quick
@@ -66,6 +71,7 @@ lock:
 translations:
 	@DJANGO_SETTINGS_MODULE=config.settings $(BIN)/python -m config.translations --missing
 
-# Regenerate the screenshots of the README and the docs from the demo.
+# Regenerate the screenshots of the README and the docs from a running `make demo`, once for each DEMO_LANGUAGE.
 screenshots: install
-	@ALL=1 BOUCLE_SCREENSHOTS=1 $(BIN)/python -m pytest -q tests/journeys/test_screenshots.py tests/journeys/test_map_screenshots.py
+	@$(BIN)/python -m tests.screenshots $(DEMO_LANGUAGE) http://127.0.0.1:$(PORT)
+	@ALL=1 BOUCLE_SCREENSHOTS=1 $(BIN)/python -m pytest -q tests/journeys/test_map_screenshots.py

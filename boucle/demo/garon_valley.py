@@ -3,12 +3,10 @@
 from dataclasses import replace
 from typing import Any
 
-from boucle.before.plans.entries import types
-from boucle.before.town.enums import Content
+from boucle.before.plans.actions import add_milestone
+from boucle.before.plans.enums import MilestoneType
 from boucle.before.town.models import Equipment, Refuge
-from boucle.before.town.records.actions import editing
-from boucle.before.town.records.sets import TownEntries
-from boucle.demo import questionnaire, seed
+from boucle.demo import questionnaire, seed, town_records
 from boucle.demo.plans.context import days_ago
 from boucle.demo.villeurbanne.context import minutes_ago
 from boucle.during.cases.actions import reports
@@ -47,23 +45,26 @@ def _get_secretary(code: str) -> User:
 
 
 def seed_preparation() -> None:
-    """Three villages join and record what they have. The group's plan reads it."""
+    """Four villages join and record what they have. The group's plan reads it."""
     content = _load()
+    group = territories_actions.open_territory(territory=Territory.objects.get(code=CODE))
+    for code, village in content["villages"].items():
+        _seed_village(Territory.objects.get(code=code), village, content["village_interview"])
     with clock.freeze(days_ago(PLAN_DAYS_AGO)):
-        group = territories_actions.open_territory(territory=Territory.objects.get(code=CODE))
-        for code, village in content["villages"].items():
-            _seed_village(Territory.objects.get(code=code), village)
         questionnaire.adopt_plan(group, seed.create_member(COORDINATOR, group), content["interview"])
 
 
-def _seed_village(town: Territory, content: dict[str, Any]) -> None:
+def _seed_village(town: Territory, content: dict[str, Any], answers: dict[str, Any]) -> None:
     user = seed.create_member(seed.Member(content["email"], f"Mairie de {town.name}", post=Post.COORDINATOR), town)
     territories_actions.set_group_access(commune=town, access=GroupAccess[content["access"]])
-    for kind, fields in content["records"]:
-        entry_set = TownEntries(town, types.BY_CONTENT[Content[kind]])
-        editing.add_entry(entry_set=entry_set, user=user, fields=fields | {"is_open": False})
-    if "interview" in content:
-        questionnaire.adopt_plan(town, user, content["interview"])
+    name, phone = content["mayor"]
+    roles = {"director-contact_name": name, "director-contact_phone": phone, "coordinator-contact_name": name}
+    with clock.freeze(days_ago(content["adopted"])):
+        town_records.seed_records(town, user, content["records"])
+        town_records.seed_subscribers(town, user, range(*content["subscribers"]), [("", "")])
+        plan = questionnaire.adopt_plan(town, user, answers | {"roles": roles})
+    for milestone in (MilestoneType.CONTACTS, MilestoneType.EXERCISED):
+        add_milestone(plan=plan, user=user, type=milestone, on=days_ago(content["exercised"]).date())
 
 
 def seed_flood() -> None:
@@ -81,7 +82,11 @@ def seed_flood() -> None:
 
 def _start_crisis(place: Territory, user: User, communes: list[Territory]) -> Room:
     draft = start.CrisisDraft(
-        "Crue du Garon", Nature.REAL, ids.uuid7(), template=Template.objects.get(slug="inondation"), communes=communes
+        seed.localize("Crue du Garon"),
+        Nature.REAL,
+        ids.uuid7(),
+        template=Template.objects.get(slug="inondation"),
+        communes=communes,
     )
     try:
         situation = start.start_crisis(territory=place, user=user, draft=draft)
@@ -105,7 +110,7 @@ def _seed_news(room: Room, news: dict[str, Any]) -> None:
 
 def _seed_requests(first: Room, second: Room) -> None:
     """One village has borrowed a pump from a dry neighbour. The other asks the group for one."""
-    pump = Equipment.objects.get(town__outward__outside__code=CODE, name="Motopompe")
+    pump = Equipment.objects.get(town__outward__outside__code=CODE, name=seed.localize("Motopompe"))
     draft = loans.RequestDraft(quantity=1, form_key=ids.uuid7(), record=pump)
     asked = loans.ask(room=first, user=_get_secretary(first.situation.territory.code), draft=draft)
     request = steps.lock_request(asked.request)

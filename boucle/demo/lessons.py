@@ -198,10 +198,12 @@ def _seed_change(context: SeedContext, key: str, content: dict[str, Any]) -> Non
         changes.record_change(lesson=lesson, user=context.user, target=Target(content["target"]), **fields)
         return
     section = Contribution.objects.get(section__plan=context.plan, title=content["section"])
+    text = section.text.replace(*content.get("replaced", ("", "")))
     if "added" in content:
-        revised = {"text": f"{section.text}\n\n{content['added']}"}
+        text += f"\n\n{content['added']}"
+    if text != section.text:
         section = sections_actions.revise_section(
-            section=section.section, user=context.user, content=revised
+            section=section.section, user=context.user, content={"text": text}
         ).contribution
     versions = (section.number - 1, section.number)
     changes.record_change(lesson=lesson, user=context.user, target=Target.SECTION, section=section, revisions=versions)

@@ -1,4 +1,4 @@
-"""The demo's data folder and accounts."""
+"""The demo's data files and accounts."""
 
 import json
 from dataclasses import dataclass
@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from django.contrib.auth.hashers import make_password
+from django.utils import translation
 
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
@@ -33,7 +34,7 @@ class Member:
 
 
 def create_member(member: Member, territory: Territory) -> User:
-    user = accounts_actions.create_member(email=member.email, name=member.name)
+    user = accounts_actions.create_member(email=member.email, name=localize(member.name))
     user.password = _hash_password()
     user.save(update_fields=["password"])
     theme = Theme.objects.get(slug=member.theme) if member.theme else None
@@ -49,4 +50,18 @@ def _hash_password() -> str:
 
 
 def load_json(path: Path) -> Any:
-    return json.loads(path.read_text(encoding="utf-8"))
+    return localize(json.loads(path.read_text(encoding="utf-8")))
+
+
+def localize(value: Any) -> Any:
+    """In the English demo, translate a text, or those of nested lists and dicts."""
+    if isinstance(value, dict):
+        return {key: localize(each) for key, each in value.items()}
+    if isinstance(value, list):
+        return [localize(each) for each in value]
+    return load_english().get(value, value) if translation.get_language() == "en" else value
+
+
+@cache
+def load_english() -> dict[str, str]:
+    return dict(json.loads((DATA_DIR / "english.json").read_text(encoding="utf-8")))

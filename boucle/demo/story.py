@@ -8,12 +8,13 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import partial
 
+from django.conf import settings
 from django.db import transaction
 from django.utils import translation
 
 from boucle.demo import garon_valley, liege_basin, villeurbanne
 from boucle.demo.consultations import consent, delphi, dots, living_lab, opinions, short_rounds
-from boucle.demo.villeurbanne import flood, listings, notebook, recovery, shedding
+from boucle.demo.villeurbanne import flood, listings, notebook, plan, recovery, shedding
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.models import Delivery
@@ -57,14 +58,18 @@ FIRST_PARTS = (  # what the roles and the tour need, apart from the Delphi surve
     Part("open-workshop", flood.seed_open_workshop),
 )
 ALL_COMMUNES = Part("communes", _load_all_communes)
-PARTS = (
+TRANSLATED_PARTS = (  # the English demo leaves the others in French
     *FIRST_PARTS,
     Part("delphi", partial(villeurbanne.seed_consultation, delphi.seed)),
     Part("group", garon_valley.seed_preparation),
     Part("group-flood", garon_valley.seed_flood),
     Part("shedding", shedding.seed_crisis),
+    Part("subscribers", partial(plan.seed_subscribers, "others")),
     Part("recovery", recovery.seed_recovery),
     Part("listings", listings.seed_permanent),
+)
+PARTS = (
+    *TRANSLATED_PARTS,
     Part("notebooks", notebook.seed_notebooks),
     Part("actors", villeurbanne.seed_actors),
     Part("workshops", villeurbanne.seed_workshops),
@@ -103,7 +108,7 @@ def seed_part(part: Part) -> None:
     seeded = _list_seeded_names()
     if part.name in seeded:
         return
-    with translation.override("fr"):
+    with translation.override(settings.LANGUAGE_CODE if part in TRANSLATED_PARTS else "fr"):
         part.seed()
     _make_queues_due_now()
     names = " ".join([*seeded, part.name])

@@ -15,6 +15,7 @@ from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation
 
 PARAMETER = "tour"  # in the URL, not the session, because public pages are cached for everybody
+BEFORE_THE_FLOOD = ("1", "2", "3")
 
 
 @dataclass(frozen=True)

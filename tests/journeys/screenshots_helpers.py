@@ -1,4 +1,4 @@
-"""Helpers that `test_screenshots.py` shares with other tests."""
+"""Where the screenshots of the docs go."""
 
 import os
 from pathlib import Path

@@ -1,10 +1,12 @@
 """The demo tells one story, in one town, with one crisis under way."""
 
 import pytest
+from django.urls import reverse
+from lxml import html
 
 from boucle.after.lessons.debrief import queries as debrief_queries
 from boucle.after.lessons.models import Lesson
-from boucle.demo import seed
+from boucle.demo import seed, tour
 from boucle.demo.villeurbanne import context
 from boucle.during.crisis.alerts import evacuations
 from boucle.during.crisis.alerts import queries as alerts_queries
@@ -49,3 +51,26 @@ def test_the_fiches_show_every_state_and_lie_in_the_town() -> None:
 
 def test_every_account_has_the_published_password() -> None:
     assert all(user.check_password(seed.PASSWORD) for user in User.objects.all())
+
+
+def open_stop(client, settings, number):
+    settings.BOUCLE = {**settings.BOUCLE, "DEMO": True}
+    return client.post(reverse("demo:try", args=[tour.STOPS[number].role]), {"stop": number}, follow=True)
+
+
+def test_the_delphi_is_under_the_floods_banner_only_outside_the_tour(client, settings):
+    page = open_stop(client, settings, "1")
+    assert "évacuez" not in page.text
+    settings.BOUCLE = {**settings.BOUCLE, "DEMO": False}
+    assert "évacuez" in client.get(page.wsgi_request.get_full_path()).text
+
+
+def test_the_lesson_opens_on_the_plan_before_and_after(client, settings):
+    card = html.fromstring(open_stop(client, settings, "6").text).find_class("card")[0]
+    assert ["boîte à code" in each.text_content() for each in card.iter("dd")] == [False, True]
+
+
+def test_the_groups_table_is_filled_for_each_commune_that_joined(client, settings):
+    rows = html.fromstring(open_stop(client, settings, "7").text).xpath("//tbody/tr")
+    assert [all(cell.text_content().strip() for cell in row[:6]) for row in rows] == [True] * 4 + [False]
+    assert "Pas commencé" not in rows[-1].text_content()

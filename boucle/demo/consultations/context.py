@@ -1,12 +1,12 @@
 """Shared state, data files and random sampling for seeding the demo consultations."""
 
-import json
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from pathlib import Path
 from random import Random
 from typing import Any
 
+from boucle.demo.seed import load_json
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -45,7 +45,7 @@ class SeedContext:
 
 
 def load_data(name: str) -> dict[str, Any]:
-    data: dict[str, Any] = json.loads((DATA_DIR / f"{name}.json").read_text(encoding="utf-8"))
+    data: dict[str, Any] = load_json(DATA_DIR / f"{name}.json")
     return data
 
 

@@ -18,6 +18,7 @@ from boucle.demo.consultations.context import (
     sample_score,
 )
 from boucle.demo.plans.context import days_ago
+from boucle.demo.seed import localize
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.together.consultations.ballots.actions import answers as ballots_answers
@@ -111,7 +112,7 @@ def _seed_first_round(state: DelphiState) -> Round:
         consultation=consultation,
         user=user,
         items=[*items, *state.scale_items],
-        introduction="Avec vos mots d’abord : c’est de là que viendra le second tour.",
+        introduction=localize("Avec vos mots d’abord : c’est de là que viendra le second tour."),
         closes_at=clock.now() + timedelta(days=14),
     )
     rounds_actions.open_round(round=round_, by=state.context.by)
@@ -223,7 +224,7 @@ def _seed_second_round(state: DelphiState) -> Round:
         consultation=state.consultation,
         user=state.context.coordinator,
         items=[*unsettled, *state.derived_items],
-        introduction="Rien n’oblige à rejoindre le groupe : un écart expliqué vaut mieux qu’un accord poli.",
+        introduction=localize("Rien n’oblige à rejoindre le groupe : un écart expliqué vaut mieux qu’un accord poli."),
         closes_at=clock.now() + timedelta(days=14),
     )
     rounds_actions.open_round(round=round_, by=state.context.by)

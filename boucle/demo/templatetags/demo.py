@@ -4,7 +4,9 @@ from typing import Any
 
 from django import template
 from django.conf import settings
+from django.http import HttpRequest
 from django.template import Context
+from django.utils.translation import gettext as _
 
 from boucle.demo import liege_basin, roles, story, tour
 
@@ -32,8 +34,7 @@ def demo_offer() -> dict[str, Any]:
 @register.inclusion_tag("demo/banner.html", takes_context=True)
 def demo_banner(context: Context) -> dict[str, Any]:
     """Render the hint of the tour's current stop, and buttons to the nearest stops that are ready."""
-    request = context.get("request")
-    number = request.GET.get(tour.PARAMETER, "") if request and settings.BOUCLE["DEMO"] else ""
+    number = _get_stop_number(context.get("request"))
     flood = roles.find_flood() if number in tour.STOPS else None
     if flood is None:
         return {}
@@ -47,3 +48,18 @@ def demo_banner(context: Context) -> dict[str, Any]:
         "previous": earlier[-1:],
         "following": later[:1],
     }
+
+
+@register.simple_tag
+def demo_title() -> str:
+    return _("A year in Villeurbanne") if settings.BOUCLE["DEMO"] else ""
+
+
+@register.filter
+def is_past_stop(request: HttpRequest | None) -> bool:
+    """The tour's first stops take place before today's flood, so its banner would mislead."""
+    return _get_stop_number(request) in tour.BEFORE_THE_FLOOD
+
+
+def _get_stop_number(request: HttpRequest | None) -> str:
+    return request.GET.get(tour.PARAMETER, "") if request and settings.BOUCLE["DEMO"] else ""

@@ -6,11 +6,11 @@ from typing import Any
 from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.models import Recipient, Scenario
 from boucle.before.town.models import Refuge
+from boucle.demo import town_records
 from boucle.demo.villeurbanne import alerts, context, evacuation, listings, mutual_aid, plan
 from boucle.demo.villeurbanne.context import load_data, minutes_ago
 from boucle.during.crisis import actions as crisis_actions
-from boucle.during.crisis.alerts.subscribers.actions import subscriptions
-from boucle.during.crisis.enums import AlertChannel, Origin, ZoneKind
+from boucle.during.crisis.enums import Origin, ZoneKind
 from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.maps.drafts import ZoneDraft
 from boucle.during.crisis.maps.engine import shapes
@@ -35,6 +35,7 @@ from boucle.together.workshops.people import actions as people_actions
 from boucle.together.workshops.steps.actions import workshop as workshop_actions
 
 STARTED_MINUTES_AGO, SHELTER_MINUTES_AGO, ALERT_MINUTES_AGO = 80, 40, 55
+FIRST_SUBSCRIBER = 230
 TASK_DELAY = timedelta(hours=2)
 
 
@@ -51,7 +52,7 @@ def seed_crisis() -> None:
     for zone in content["zones"]:
         _seed_zone(room, mayor, zone)
     with clock.freeze(minutes_ago(SHELTER_MINUTES_AGO)):
-        refuge = Refuge.objects.get(section__plan=scenario.plan)
+        refuge = Refuge.objects.filter(town=room.situation.territory).earliest("pk")
         shelter = opening.open_refuge(room=room, user=mayor, refuge=refuge)[0]
         households = [register.HouseholdDraft(*household) for household in content["households"]]
         register.check_in(shelter=shelter, user=mayor, drafts=households, form_key=ids.uuid7())
@@ -104,16 +105,8 @@ def _seed_call(room: Room, user: User, call: dict[str, Any], phone: str) -> None
 def _seed_alert(room: Room, mayor: User, content: dict[str, Any]) -> None:
     town = room.situation.territory
     with clock.freeze(minutes_ago(ALERT_MINUTES_AGO)):
-        for number, (name, address) in enumerate(content["subscribers"]):
-            details = subscriptions.Details(
-                territory=town,
-                channel=AlertChannel.SMS,
-                destination=f"+3363998023{number}",
-                name=name,
-                location=reader.read_address(address, town),
-                language="fr",
-            )
-            subscriptions.enrol(details, user=mayor)
+        named = content["subscribers"]
+        town_records.seed_subscribers(town, mayor, range(FIRST_SUBSCRIBER, FIRST_SUBSCRIBER + len(named)), named)
         alerts.publish_alert(room, content["alert"])
 
 

@@ -5,8 +5,10 @@ import random
 from datetime import datetime, timedelta
 from typing import Any
 
+from django.conf import settings
 from shapely import geometry
 
+from boucle.demo.seed import localize
 from boucle.demo.villeurbanne import context
 from boucle.during.initiatives.actions import visitors
 from boucle.foundation.core import clock, ids
@@ -34,7 +36,9 @@ def seed_permanent() -> None:
     _seed_listings("", None, clock.now() - PERMANENT_AGE)
     published = Contribution.objects.filter(kind="initiative", situation=None, state=State.PUBLISHED)
     reported, claimed = published.filter(territory=context.get_town()).order_by("pk")[:2]
-    visitors.create_report(contribution=reported, text="Le numéro indiqué ne répond plus.", form_key=ids.uuid7())
+    visitors.create_report(
+        contribution=reported, text=localize("Le numéro indiqué ne répond plus."), form_key=ids.uuid7()
+    )
     visitors.create_claim(
         contribution=claimed,
         organisation=claimed.initiative.organisation,
@@ -54,7 +58,7 @@ def _seed_listings(crisis: str, situation: Situation | None, since: datetime) ->
     town = context.get_town()
     now = clock.now()
     outline = geometry.shape(context.load_outline()["features"][0]["geometry"])
-    rows = [row for row in list_rows() if row["crisis"] == crisis]
+    rows = [localize(row) for row in list_rows() if row["crisis"] == crisis]
     for number, row in enumerate(rows):
         is_pending = number % CYCLE_LENGTH in (UNDECIDED, RETURNED, REVISED)
         earliest = max(since, now - PENDING_AGE) if is_pending else since
@@ -86,7 +90,7 @@ def _build_content(rng: random.Random, row: dict[str, str], outline: Any) -> dic
         "address": f"{row['address']}, Villeurbanne" if row["address"] else "",
         "lat": lat,
         "lon": lon,
-        "language": "fr",
+        "language": settings.LANGUAGE_CODE,
         "organisation": row["organisation"],
         "hours": row["hours"],
         "side": "give" if is_call else "need",
@@ -120,7 +124,7 @@ def _seed_decision(number: int, proposed: lifecycle_actions.ProposalResult) -> N
         return
     if step == RETURNED:
         lifecycle_actions.return_to_author(
-            contribution=contribution, by=by, question="Un fauteuil roulant peut-il entrer ?"
+            contribution=contribution, by=by, question=localize("Un fauteuil roulant peut-il entrer ?")
         )
     elif step == REJECTED:
         reason = list(Reason)[number // CYCLE_LENGTH % len(Reason)]
@@ -134,9 +138,9 @@ def _seed_decision(number: int, proposed: lifecycle_actions.ProposalResult) -> N
 
 
 def _seed_publication(contribution: Contribution, by: rules.Principal, author: rules.Principal, step: int) -> None:
-    contribution = lifecycle_actions.publish(contribution=contribution, by=by, note="Vérifiée au téléphone.")
+    contribution = lifecycle_actions.publish(contribution=contribution, by=by, note=localize("Vérifiée au téléphone."))
     if step == ARCHIVED:
         lifecycle_actions.archive(contribution=contribution, by=by, reason=Reason.OUTDATED, note="Le lieu a fermé.")
     elif step == REVISED:
-        text = contribution.text + "\n\nFermé les jours fériés."
+        text = contribution.text + "\n\n" + localize("Fermé les jours fériés.")
         lifecycle_actions.revise(contribution=contribution, content={"text": text}, by=author)

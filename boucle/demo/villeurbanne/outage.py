@@ -8,6 +8,7 @@ from boucle.before.dominos.power_cut import draft
 from boucle.before.dominos.schedules import actions as schedules_actions
 from boucle.before.plans.models import Plan
 from boucle.demo import dominos
+from boucle.demo.seed import localize
 from boucle.demo.villeurbanne.context import DATA_DIR
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -31,11 +32,8 @@ GENERATOR_HOURS = {
 
 
 def seed_power_cut(plan: Plan, mayor: User) -> None:
-    generators = {
-        f"generator_{site.code}": GENERATOR_HOURS[site.name]
-        for site in draft.list_sites(plan)
-        if site.name in GENERATOR_HOURS
-    }
+    hours = {localize(name): each for name, each in GENERATOR_HOURS.items()}
+    generators = {f"generator_{site.code}": hours[site.name] for site in draft.list_sites(plan) if site.name in hours}
     power_cut_actions.save_answers(plan=plan, user=mayor, answers=ANSWERS | generators)
 
 

@@ -7,10 +7,11 @@ from boucle.before.plans.enums import Hazard
 from boucle.before.plans.models import Scenario
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.commons.moderation.actions import close
-from boucle.demo import questionnaire
+from boucle.demo import questionnaire, town_records
 from boucle.demo.plans.context import days_ago
+from boucle.demo.seed import localize
 from boucle.demo.villeurbanne import public_data
-from boucle.demo.villeurbanne.context import CODE, load_data
+from boucle.demo.villeurbanne.context import CODE, MAYOR, get_town, load_data
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
@@ -20,6 +21,7 @@ from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 
 ADOPTED_DAYS_AGO, EXERCISE_DAYS_AGO = 90, 45
+HOUSE_NUMBERS = range(10, 90, 10)
 EXERCISE_NAME = "Orage sur les Buers"
 EXERCISE_DURATION = timedelta(hours=3)
 
@@ -28,7 +30,8 @@ def seed_plan(town: Territory, mayor: User) -> Scenario:
     """Create and publish the plan and its DICRIM (the risk leaflet for residents). Return the flood scenario."""
     with clock.freeze(days_ago(ADOPTED_DAYS_AGO)):
         public_data.seed_known_facts(town, mayor)
-        plan = questionnaire.adopt_plan(town, mayor, load_data("interview"))
+        plan = questionnaire.adopt_plan(town, mayor, load_data("interview"), load_data("town")["records"])
+        seed_subscribers("warned")
         sections_actions.open_plan_with_sections(plan=plan, user=mayor, sections=list(plan.sections.order_by("pk")))
     public_data.seed_news(town)
     return get_flood_scenario()
@@ -46,7 +49,7 @@ def seed_past_exercise(scenario: Scenario, mayor: User) -> Situation:
             scenario=scenario,
             user=mayor,
             nature=Nature.EXERCISE,
-            name=EXERCISE_NAME,
+            name=localize(EXERCISE_NAME),
             end_review_on=clock.today() + timedelta(days=1),
         )
     end = start + EXERCISE_DURATION
@@ -54,7 +57,9 @@ def seed_past_exercise(scenario: Scenario, mayor: User) -> Situation:
     finish_tasks_due(activation.situation, mayor, before=end)
     with clock.freeze(end):
         dropped = list(tasks.values_list("pk", flat=True))
-        activations.end_activation(activation=activation, user=mayor, dropped=dropped, reason="Fin de l’exercice.")
+        activations.end_activation(
+            activation=activation, user=mayor, dropped=dropped, reason=localize("Fin de l’exercice.")
+        )
         return close.close_situation(situation=activation.situation, by=mayor)
 
 
@@ -63,3 +68,9 @@ def finish_tasks_due(situation: Situation, user: User, *, before: datetime) -> N
         assert task.due_at is not None
         with clock.freeze(task.due_at):
             tasks_actions.finish_task(task=task, by=user)
+
+
+def seed_subscribers(group: str) -> None:
+    content = load_data("town")["subscribers"][group]
+    homes = [("", f"{number} {street}") for street in content["streets"] for number in HOUSE_NUMBERS]
+    town_records.seed_subscribers(get_town(), MAYOR.get_user(), range(*content["numbers"]), homes)

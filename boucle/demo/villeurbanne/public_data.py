@@ -1,12 +1,10 @@
 """What public sources would say about Villeurbanne. All of it is invented."""
 
-from datetime import date
-
 from boucle.before.town.enums import FindingKind
 from boucle.before.town.exposure import actions as exposure_actions
 from boucle.before.town.findings import actions as findings_actions
 from boucle.before.town.findings.engine import Found
-from boucle.before.town.models import Disaster
+from boucle.demo.seed import localize
 from boucle.foundation.accounts.models import User
 from boucle.foundation.situations.enums import Hazard
 from boucle.foundation.territories.enums import Dataset
@@ -25,26 +23,25 @@ PLACES = (
     (FindingKind.NURSERY, {"name": "Micro-crèche des Lilas", "point": [45.7748, 4.8832], "people": 12}),
     (FindingKind.HALL, {"name": "Salle des Mûriers", "point": [45.7668, 4.8795]}),
 )
-DISASTERS = (
-    ("Sécheresse", date(2023, 7, 1), date(2023, 9, 30)),
-    ("Inondations et/ou coulées de boue", date(2018, 10, 15), date(2018, 10, 15)),
-)
 
 
 def seed_known_facts(town: Territory, mayor: User) -> None:
     geometry = {"type": "MultiPolygon", "coordinates": [[[*FLOOD_ZONE, FLOOD_ZONE[0]]]]}
-    name = "Zone inondable (crue moyenne)"
+    name = localize("Zone inondable (crue moyenne)")
     exposure_actions.save_zone(
-        town=town, user=mayor, name=name, hazard=Hazard.FLOOD, geometry=geometry, is_public=True, source=SOURCE
-    )
-    exposure_actions.add_disasters(
-        Disaster(town=town, label=label, started_on=start, ended_on=end) for label, start, end in DISASTERS
+        town=town,
+        user=mayor,
+        name=name,
+        hazard=Hazard.FLOOD,
+        geometry=geometry,
+        is_public=True,
+        source=localize(SOURCE),
     )
 
 
 def seed_news(town: Territory) -> None:
     """A risk and two places that arrived after the plan was written, for "My commune" to offer."""
-    label = "Transport de marchandises dangereuses"
+    label = localize("Transport de marchandises dangereuses")
     KnownRisk.objects.create(territory=town, code="24", label=label, hazard=Hazard.TRANSPORT)
-    found = [Found(str(kind), kind, facts, SOURCE) for kind, facts in PLACES]
+    found = [Found(str(kind), kind, localize(facts), localize(SOURCE)) for kind, facts in PLACES]
     findings_actions.store_findings(town=town, dataset=Dataset.PLACES, found=found, is_complete=True)
