@@ -16,6 +16,7 @@ SPOKEN = ("call", "door", "staff")
 RESETS = ("order", "round")
 # In folded remarks of the register, in French, Dutch and German.
 CANNOT_LEAVE_ALONE = re.compile(
+    r"wheelchair|bedridden|"
     r"fauteuil|alite|grabataire|deambulateur|mobilite|\bpmr\b|aveugle|malvoyant|alzheimer|desorient|plegi|dependan"
     r"|handicap|ne (?:\w+ ){1,3}(?:pas|plus)\b.{0,12}(?:seule?|sortir|marcher|deplacer)"
     r"|ne (?:conduit|marche|se deplace)"
