@@ -6,8 +6,10 @@ from lxml import html
 
 from boucle.after.lessons.debrief import queries as debrief_queries
 from boucle.after.lessons.models import Lesson
+from boucle.before.plans.sections.changes import list_changes
 from boucle.demo import seed, tour
 from boucle.demo.villeurbanne import context
+from boucle.demo.villeurbanne.plan import get_flood_scenario
 from boucle.during.crisis.alerts import evacuations
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.foundation.accounts.models import User
@@ -74,3 +76,10 @@ def test_the_groups_table_is_filled_for_each_commune_that_joined(client, setting
     rows = html.fromstring(open_stop(client, settings, "7").text).xpath("//tbody/tr")
     assert [all(cell.text_content().strip() for cell in row[:6]) for row in rows] == [True] * 4 + [False]
     assert "Pas commencé" not in rows[-1].text_content()
+
+
+def test_the_plans_history_has_the_task_that_the_lesson_added():
+    plan = get_flood_scenario().plan
+    assert "Prendre la clé du gymnase dans la boîte à code" in [
+        each.what for each in list_changes(plan, plan.created_at)
+    ]

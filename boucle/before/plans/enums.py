@@ -41,7 +41,7 @@ class Stage(models.TextChoices):
 
 
 class Mark(models.TextChoices):
-    CURRENT = "current", _("up to date")
+    CURRENT = "current", _("approved text")
     DRAFT = "draft", _("draft")
     MODEL = "model", _("model text")
     GONE = "gone", _("archived")

@@ -244,4 +244,4 @@ def test_a_reviewed_plan_with_blanks_is_not_called_up_to_date(pcs: Plan) -> None
     sections_actions.add_section(plan=pcs, user=pcs.created_by, title="Repli", text="[à compléter]")
     pcs.sections.update(reviewed_on=clock.today())
     page = plan_pages.client_for(pcs.created_by).get(f"/plans/{pcs.slug}/").text
-    assert "encore des passages à compléter" in page and "Toutes sont à jour" not in page
+    assert "encore des passages à compléter" in page and "Toutes sont validées" not in page

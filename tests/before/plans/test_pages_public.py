@@ -105,10 +105,10 @@ def test_the_plan_summarises_its_figures_in_a_sentence(plan: Plan) -> None:
     plans.draft(plan, title="Foyers sous appareil")
     water = plans.section(plan, title="Eau potable", parent=late)
     html = plan_pages.page(plan_pages.client_for(), f"/plans/{plan.slug}/")
-    assert "4 sections. Toutes sont à jour." in html
+    assert "4 sections. Toutes sont validées." in html
     sections_actions.revise_section(section=water, user=plans.manager(plan), content={"text": plan_pages.OTHER_TEXT})
     staff = plan_pages.page(plan_pages.client_for(plan_pages.staff(plan)), f"/plans/{plan.slug}/")
-    assert "5 sections. 4 à jour, 1 brouillon." in staff
+    assert "5 sections. 4 au texte validé, 1 brouillon." in staff
     assert "La section 1.1 a changé le" in staff
 
 
@@ -145,7 +145,7 @@ def test_the_section_page_shows_text_marks_tags_measures_and_neighbours(plan: Pl
     html = page_text(plan_pages.page(plan_pages.client_for(), section_url(section)))
     for words in (
         "2 Eau potable",
-        "À jour, révision 1",
+        "Texte validé, révision 1",
         "Délestage, coupure de courant Pendant la crise discipline 4, logistique",
         "Responsable : Service des travaux",
         "Elle s’appuie sur : Visite du 3 septembre",

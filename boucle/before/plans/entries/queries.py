@@ -221,11 +221,17 @@ def _get_person_key(row: EntryRow) -> object:
     return contact.name, contact.phone, contact.email
 
 
+def _has_same_holder(deputy: Any, principal: Any) -> bool:
+    """A deputy who has succeeded their principal is no stand-in."""
+    return deputy.contact_id is not None and deputy.contact_id == principal.contact_id
+
+
 def _list_deputies(row: EntryRow, deputies_by_id: dict[int, list[EntryRow]], seen: set[int]) -> Iterator[EntryRow]:
     for deputy in deputies_by_id.get(row.entry.pk, []):
         if deputy.entry.pk not in seen:
             seen.add(deputy.entry.pk)
-            yield deputy
+            if not _has_same_holder(deputy.entry, row.entry):
+                yield deputy
             yield from _list_deputies(deputy, deputies_by_id, seen)
 
 

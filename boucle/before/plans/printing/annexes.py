@@ -10,10 +10,10 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from boucle.before.plans.enums import ADOPTIONS
-from boucle.before.plans.models import Card, EntryChange, Measure, StaffText
+from boucle.before.plans.models import Card, Measure
 from boucle.before.plans.printing import calls, parts
 from boucle.before.plans.printing.content import PlanContent
+from boucle.before.plans.sections.changes import get_adoption_time, list_adoptions, list_changes
 from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Discipline
 from boucle.before.town.exposure import census
@@ -24,7 +24,6 @@ from boucle.commons.maps.queries.drawing import PlanMap
 from boucle.foundation.core import formatting
 from boucle.foundation.core.text import fold
 from boucle.foundation.documents.blocks import Boxes, Drawing, Paragraph, Part, Person, Table
-from boucle.foundation.lifecycle.models import Revision
 
 MAX_CHARTED = 12
 MAX_UPDATES, BLANK_UPDATES, BLANK_ROWS = 20, 3, 20
@@ -137,16 +136,14 @@ def list_form_parts(whole_plan: PlanContent) -> Iterator[Part]:
 def _build_updates(whole_plan: PlanContent) -> Table:
     titles = {each.section.pk: f"{each.number} {each.section.contribution.title}" for each in whole_plan.sections}
     changes: defaultdict[date, list[str]] = defaultdict(list)
-    for milestone in whole_plan.plan.milestones.filter(type__in=ADOPTIONS):
+    plan = whole_plan.plan
+    adoptions = list(list_adoptions(plan))
+    for milestone in adoptions:
         changes[milestone.on].append(capfirst(milestone.get_type_display()))
-    revisions = Revision.objects.filter(contribution__in=titles, number__gt=1, is_waiting=False)
-    edits = [
-        *revisions.values_list("contribution", "created_at"),
-        *EntryChange.objects.filter(section__in=titles).values_list("section", "at"),
-        *StaffText.objects.filter(section__in=titles).values_list("section", "written_at"),
-    ]
-    for section, at in edits:
-        changes[timezone.localdate(at)].append(titles[section])
+    since = get_adoption_time(plan, adoptions[-1]) if adoptions else plan.created_at
+    for change in reversed(list_changes(plan, since)):
+        if change.section_id in titles:
+            changes[timezone.localdate(change.at)].append(titles[change.section_id])
     days = sorted(changes)[-MAX_UPDATES:]
     rows = [(formatting.format_date(day), " · ".join(dict.fromkeys(changes[day]))) for day in days]
     return Table("", (_("Day"), _("What changed")), rows + [("\u00a0", "")] * BLANK_UPDATES)

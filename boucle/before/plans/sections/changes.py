@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy
 
 from boucle.before.plans import queries
 from boucle.before.plans.enums import ADOPTIONS
-from boucle.before.plans.models import EntryChange, Milestone, Plan, StaffText
+from boucle.before.plans.models import EntryChange, Milestone, Note, Plan, StaffText
 from boucle.before.town.enums import EntryVerb
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Transition
@@ -36,6 +36,7 @@ class Baseline:
 @dataclass(frozen=True)
 class Change:
     at: datetime
+    section_id: int
     title: str  # of the section
     url: str
     what: str
@@ -70,7 +71,7 @@ def count_changes(plan: Plan, since: datetime) -> int:
 
 def list_changes(plan: Plan, since: datetime) -> list[Change]:
     """Return the latest `MAX_CHANGES`, latest first."""
-    transitions, entries, texts = _select_changes(plan, since)
+    transitions, entries, texts, tasks = _select_changes(plan, since)
     found: list[tuple[datetime, int, str]] = []
     for row in transitions.order_by("-at")[:MAX_CHANGES]:
         found.append((row.at, row.contribution_id, str(SECTION_EVENTS.get(row.verb, _("Text changed")))))
@@ -78,9 +79,11 @@ def list_changes(plan: Plan, since: datetime) -> list[Change]:
         found.append((row.at, row.section_id, f"{row.name or _('Confidential row')} ({row.get_verb_display()})"))
     for row in texts.order_by("-written_at")[:MAX_CHANGES]:
         found.append((row.written_at, row.section_id, _("Staff-only text changed")))
+    for row in tasks.order_by("-answered_at")[:MAX_CHANGES]:
+        found.append((row.answered_at, row.taken_into_id, row.proposed))
     sections = {section.pk: section.contribution for section in plan.sections.select_related("contribution")}
     return [
-        Change(at, sections[pk].title, queries.build_section_url(sections[pk].reference), what)
+        Change(at, pk, sections[pk].title, queries.build_section_url(sections[pk].reference), what)
         for at, pk, what in sorted(found, reverse=True)[:MAX_CHANGES]
     ]
 
@@ -96,4 +99,5 @@ def _select_changes(plan: Plan, since: datetime) -> list[QuerySet[Any]]:
         Transition.objects.filter(is_change, contribution__in=sections, at__gt=since),
         EntryChange.objects.filter(section__in=sections, at__gt=since).exclude(verb=EntryVerb.CHECKED),
         StaffText.objects.filter(section__in=sections, written_at__gt=since),
+        Note.objects.filter(taken_into__in=sections, task__isnull=False, answered_at__gt=since),
     ]

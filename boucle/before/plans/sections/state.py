@@ -4,7 +4,8 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Count, Exists, Max, OuterRef, Q, QuerySet
+from django.db.models import Count, Exists, IntegerField, Max, OuterRef, Q, QuerySet
+from django.db.models.functions import Coalesce
 from django.utils.text import capfirst
 from django.utils.translation import ngettext_lazy
 
@@ -119,7 +120,8 @@ def _count_directory_gaps(plan: Plan, tallies: Tallies) -> None:
     pending_services = checks_queries.select_pending_records(plan.territory, Content.DIRECTORY)
     pending_holders = checks_queries.select_pending_holders(plan.territory)
     is_stale = Q(pk__in=pending_services.values("pk")) | Q(contact__in=pending_holders.values("contact"))
-    has_deputy = Exists(Role.objects.filter(stands_in_for=OuterRef("pk")))
+    deputies = Role.objects.filter(stands_in_for=OuterRef("pk"))
+    has_deputy = Exists(deputies.exclude(contact=Coalesce(OuterRef("contact"), 0, output_field=IntegerField())))
     people = Role.objects.filter(section__plan=plan).order_by()
     rows = people.values("section").annotate(
         total=Count("pk"),

@@ -64,7 +64,7 @@ def _format_status_counts(tree: PlanTree) -> str:
         message = ngettext(
             "%(count)d still has passages to complete.", "%(count)d still have passages to complete.", blanks
         )
-        return message % {"count": blanks} if blanks else _("All are up to date.")
+        return message % {"count": blanks} if blanks else _("All are approved.")
     parts = [_format_status_count(mark, counts[mark]) for mark in Mark if counts[mark]]
     return ", ".join(parts) + "."
 
@@ -72,7 +72,7 @@ def _format_status_counts(tree: PlanTree) -> str:
 def _format_status_count(mark: Mark, number: int) -> str:
     params = {"count": number}
     if mark == Mark.CURRENT:
-        return _("%(count)s up to date") % params
+        return _("%(count)s with approved text") % params
     if mark == Mark.MODEL:
         return ngettext("%(count)s model text to review", "%(count)s model texts to review", number) % params
     return ngettext("%(count)s draft", "%(count)s drafts", number) % params

@@ -17,6 +17,7 @@ from boucle.before.town.enums import Content
 from boucle.before.town.models import Holder, Register, Reserve, Role
 from boucle.before.town.records import types
 from boucle.before.town.records.actions import contacts, locking, successors, verification
+from boucle.before.town.records.queries import find_contact_by_name
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
@@ -101,15 +102,19 @@ def replace_holder(
     locking.check_version(queries.format_details(holder), seen)
     successors.hand_over_roles(holder=holder, user=user, successor=details)
     successors.end_access(scopes=ended_scopes, user=user)
+    if successor := find_contact_by_name(holder.town, details.name, holder.contact_id):
+        confirm_holder(holder=successor.holder, user=user)
     _report_completion(holder.town)
 
 
 @transaction.atomic
 def report_departure(*, holder: Holder) -> None:
     """A holder says that they have left. They are still called until staff name a successor."""
+    register = locking.lock_town(holder.town)
     Holder.objects.filter(pk=holder.pk).update(has_left=True)
     for model in (Role, Reserve):
         model.objects.filter(contact=holder.contact_id).update(checked_on=None)
+    _remind(register)
 
 
 @transaction.atomic

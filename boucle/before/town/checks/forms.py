@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy
 
 from boucle.before.town.checks import queries
 from boucle.before.town.models import Holder
-from boucle.before.town.records.succession import NameChangeMixin
+from boucle.before.town.records.succession import NameChangeMixin, complete_details
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import EmailField, LineField, PhoneField
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -39,11 +39,12 @@ class HolderForm(NameChangeMixin, forms.Form):
     def clean(self) -> None:
         if self.editor and not self.errors:
             self.ask_about_name(self.holder.town, self.holder.contact)
-        if not self.errors and not (self.cleaned_data["phone"] or self.cleaned_data["email"]):
+        if not self.errors and not (self.get_details().phone or self.get_details().email):
             self.add_error("phone", _("Enter a phone number or an email address."))
 
     def get_details(self) -> ContactDetails:
-        return ContactDetails(**{name: self.cleaned_data[name] for name in ("name", "phone", "email")})
+        typed = ContactDetails(**{name: self.cleaned_data[name] for name in ("name", "phone", "email")})
+        return complete_details(self.holder.town, typed) if self.is_correction is False else typed
 
     def mark_conflict(self) -> str:
         """Say what was saved meanwhile. If the form is sent again, it replaces that."""

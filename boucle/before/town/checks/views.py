@@ -80,9 +80,13 @@ def _list_rows(town: Territory, content: str) -> list[views.Row]:
 def confirm_records(request: MemberRequest, slug: str, content: str) -> HttpResponseBase:
     """Confirm the ticked places, equipment or service numbers."""
     entry_set = views.get_entries(request, slug, content)
-    chosen = ConfirmationForm.parse(request)["shown" if "all" in request.POST else "record"]
-    ids = [each for each in chosen if each.isascii() and each.isdigit() and len(each) < 12]
-    actions.confirm_records(town=entry_set.town, user=request.user, content=content, ids=ids)
+    field = "shown" if "all" in request.POST else "record"
+    by_list: dict[str, list[str]] = {name: request.POST.getlist(f"{name}-{field}") for name in queries.WALKED}
+    by_list.setdefault(content, []).extend(ConfirmationForm.parse(request)[field])
+    for name, chosen in by_list.items():
+        ids = [each for each in chosen if each.isascii() and each.isdigit() and len(each) < 12]
+        if ids:
+            actions.confirm_records(town=entry_set.town, user=request.user, content=name, ids=ids)
     return redirect("town:check", slug)
 
 

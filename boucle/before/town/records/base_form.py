@@ -12,11 +12,12 @@ from boucle.before.town.enums import Content
 from boucle.before.town.models import Entry
 from boucle.before.town.records import queries, succession, types
 from boucle.before.town.records.sets import EntrySet
-from boucle.before.town.records.succession import NameChangeMixin
+from boucle.before.town.records.succession import NameChangeMixin, complete_details
 from boucle.foundation.core import text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import PhoneField
 from boucle.foundation.core.form_keys import FormKeyField
+from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.addresses.fields import AddressField, AddressMixin
@@ -161,13 +162,9 @@ class EntryForm(AddressMixin, NameChangeMixin, forms.ModelForm):  # type: ignore
             name = name or fit(Contact, "name", member.name)
             phone = phone or member.phone
             email = email or member.email
-        if self.is_typed and name and not (phone or email):
-            known = queries.find_contact_by_name(self.entry_set.town, name, self.instance.contact_id)
-            if known is not None:
-                name = known.name
-                phone = known.phone
-                email = known.email
-        return ContactDetails(name=name, phone=phone, email=email)
+        typed = ContactDetails(name=name, phone=phone, email=email)
+        is_newly_named = self.instance.contact is None or fold(self.instance.contact.name) != fold(name)
+        return complete_details(self.entry_set.town, typed) if self.is_typed and is_newly_named else typed
 
 
 def _get_empty_label(is_required: bool) -> str:

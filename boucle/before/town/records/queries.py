@@ -16,6 +16,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import phones
 from boucle.foundation.core.identity import Identity
+from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
 
@@ -55,10 +56,10 @@ def index_contacts(town: Territory) -> dict[PersonKey, Contact]:
 
 
 def find_contact_by_name(town: Territory, name: str, except_id: int | None) -> Contact | None:
-    """Return the only other holder of a role who has exactly this name."""
-    holders = select_current_holders(town).filter(contact__name__iexact=name).exclude(contact=except_id or 0)
-    found = list(holders.select_related("contact")[:2]) if name else []
-    return found[0].contact if len(found) == 1 else None
+    """Return the only other holder of a role who has this name, whatever its case and accents."""
+    holders = select_current_holders(town).exclude(contact=except_id or 0).select_related("contact")
+    found = [each.contact for each in holders if fold(each.contact.name) == fold(name)] if name else []
+    return found[0] if len(found) == 1 else None
 
 
 def list_removable_scopes(town: Territory, contact: Contact, by: User) -> list[Scope]:

@@ -8,13 +8,12 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext as _
 
-from boucle.before.town.records import queries, succession
+from boucle.before.town.records import succession
 from boucle.before.town.records.actions import editing, successors
 from boucle.before.town.records.base_form import CONTACT_FIELDS, EntryForm, build_entry_form
 from boucle.before.town.records.sets import EntrySet
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import form_keys
-from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.actions import ContactDetails
 
 HIDDEN = ("form_key", "seen")
@@ -119,15 +118,7 @@ class Row:
             return None
         if not own.name or "contact_name" not in self.form.changed_data:
             return own
-        known = queries.find_contact_by_name(self.entry_set.town, own.name, None)
-        stored = [ContactDetails(known.name, known.email, known.phone)] if known else []
-        fuller = (each for each in (*stored, *others) if _is_part_of(own, each))
-        return max(fuller, key=lambda each: bool(each.phone) + bool(each.email), default=own)
-
-
-def _is_part_of(one: ContactDetails, other: ContactDetails) -> bool:
-    keys = (queries.build_person_key(fold(each.name), each.phone, each.email) for each in (one, other))
-    return all(not mine or mine == theirs for mine, theirs in zip(*keys, strict=True))
+        return succession.complete_details(self.entry_set.town, own, others=others)
 
 
 def save_rows(rows: Sequence[Row]) -> None:

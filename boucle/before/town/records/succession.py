@@ -1,5 +1,6 @@
 """The question that a form asks when a holder's name changes: a correction, or a successor?"""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
@@ -7,6 +8,8 @@ from django.utils.translation import gettext as _
 
 from boucle.before.town.records import queries
 from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.core.text import fold
+from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
 
@@ -75,3 +78,16 @@ def _list_answers(old: Contact, name: str, scopes: list[Scope]) -> dict[str, Any
         DEPARTURE: _("%(name)s leaves, and loses their access (%(email)s)") % former,
         SUCCESSOR: _("%(name)s leaves, but keeps their access") % former,
     }
+
+
+def complete_details(town: Territory, typed: ContactDetails, others: Sequence[ContactDetails] = ()) -> ContactDetails:
+    """Return the fullest details, stored or among `others`, that agree with all that was typed."""
+    known = queries.find_contact_by_name(town, typed.name, None)
+    stored = [ContactDetails(known.name, known.email, known.phone)] if known else []
+    fuller = (each for each in (*stored, *others) if _is_part_of(typed, each))
+    return max(fuller, key=lambda each: bool(each.phone) + bool(each.email), default=typed)
+
+
+def _is_part_of(one: ContactDetails, other: ContactDetails) -> bool:
+    keys = (queries.build_person_key(fold(each.name), each.phone, each.email) for each in (one, other))
+    return all(not mine or mine == theirs for mine, theirs in zip(*keys, strict=True))
