@@ -133,6 +133,7 @@ def _count_damage(concerned: QuerySet[VictimFile]) -> dict[str, Any]:
         erased_buildings=Count("pk", filter=Q(counts_building=True)),
         unfit=Count("pk", filter=Q(damage=Damage.UNINHABITABLE)),
         unchecked=Count("pk", filter=files.build_tabs()["check"]),
+        doubts=Count("pk", filter=Q(may_be_duplicate=True)),
         unsized=Count("pk", filter=Q(size=None)),
     )
     return {
@@ -142,6 +143,7 @@ def _count_damage(concerned: QuerySet[VictimFile]) -> dict[str, Any]:
         _("Files whose building is not identified"): sum(each.is_doubtful for each in homes) or "",
         _("Uninhabitable homes"): counts["unfit"],
         _("Other homes, still to assess"): concerned.filter(damage="").count() or "",
+        _("Files that may count a household twice"): counts["doubts"] or "",
         _("Files still to check"): counts["unchecked"] or "",
         _("Files without a number of people"): counts["unsized"] or "",
         _("Files without an address"): sum(not each.words for each in homes) or "",

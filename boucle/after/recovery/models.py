@@ -162,6 +162,10 @@ class VictimFile(models.Model):
         return self.household.status == CaseStatus.DECEASED
 
     @property
+    def is_missing(self) -> bool:
+        return self.household.status == CaseStatus.MISSING
+
+    @property
     def name(self) -> str:
         name = self.household.name
         return _("%(name)s (deceased)") % {"name": name} if name and self.is_deceased else name

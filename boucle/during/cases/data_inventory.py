@@ -17,7 +17,8 @@ PEOPLE = Activity(
     basis=Basis.PUBLIC_TASK,
     retention=_(
         "Shelter register: %(names)d days after leaving, or %(open)d with an unmet need. List of people: %(names)d "
-        "days after the crisis, unless an emergency is open. A victim’s file keeps the name, phone and address"
+        "days after the crisis, unless an emergency or an evacuation outlasts it. "
+        "A victim’s file keeps the name, phone and address"
     ),
     periods={"names": rules.NAME_RETENTION, "open": rules.UNRESOLVED_RETENTION},
     has_health_data=True,

@@ -116,12 +116,20 @@ def update_cases(file: VictimFile, user: User) -> None:
     _move_in_earlier_files(file)
     for each in file.members if file.lodging in REHOUSED else ():
         stays.check_out(case=each.household, user=user)
+        _record_lodging(each.household, file.lodging_place, user)
     if file.lodging in AT_HOME and not file.cannot_return:
         own = Case.objects.filter(IS_NAMED, pk__in=[each.household.pk for each in file.members])
         for case in own.filter(instruction__in=LIFTED, status__in=engine.OUT):
             reports.record(
                 case=case, report=reports.Report(source=StatusSource.STAFF, status=CaseStatus.WELL, user=user)
             )
+
+
+def _record_lodging(household: Case, place: str, user: User) -> None:
+    away = Case.objects.filter(IS_NAMED, pk=household.pk, status__in=engine.OUT).exclude(kind=CaseKind.SITE)
+    for case in away.exclude(place=place) if place else ():
+        report = reports.Report(source=StatusSource.STAFF, status=case.status, place=place, user=user)
+        reports.record(case=case, report=report)
 
 
 def record_home(file: VictimFile, user: User) -> None:

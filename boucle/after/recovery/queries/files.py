@@ -12,6 +12,7 @@ from boucle.after.recovery.enums import AT_HOME, AWAY, SETTLED, STRICKEN, Damage
 from boucle.after.recovery.models import Notice, Recognition, Recovery, VictimFile, Visit
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine import matching
+from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Stay
 from boucle.foundation.core import clock, person_names
@@ -28,6 +29,7 @@ MAX_FOUND = 20
 MAIN = Coalesce("merged_into", "pk")
 ROOT = Coalesce("case__merged_into", "case")
 IS_OPEN = Q(closed_at=None)
+NEEDS_A_HOME = IS_OPEN & ~Q(case__status=CaseStatus.DECEASED)  # a survivor would stand for the file
 IS_VICTIM = Q(damage__in=STRICKEN)
 IS_TO_ASSESS = IS_OPEN & Q(damage="")
 MAY_BE_VICTIM = IS_VICTIM | IS_TO_ASSESS
@@ -70,7 +72,7 @@ def match_roofless() -> Q:
 
 def match_to_rehouse() -> Q:
     is_ending = Q(lodging_until__lte=clock.today() + LODGING_NOTICE)
-    return IS_OPEN & (NEEDS_LODGING | is_ending)
+    return NEEDS_A_HOME & (NEEDS_LODGING | is_ending)
 
 
 def build_tabs() -> dict[str, Q]:
@@ -86,8 +88,8 @@ def count_files(recovery: Recovery) -> dict[str, int]:
     conditions = build_tabs() | {
         "victims": IS_VICTIM,
         "unassessed": IS_TO_ASSESS,
-        "displaced": IS_OPEN & IS_DISPLACED,
-        "roofless": IS_OPEN & match_roofless(),
+        "displaced": NEEDS_A_HOME & IS_DISPLACED,
+        "roofless": NEEDS_A_HOME & match_roofless(),
         "doubts": Q(may_be_duplicate=True),
     }
     return select_files(recovery).aggregate(**{name: Count("pk", filter=each) for name, each in conditions.items()})
@@ -110,7 +112,7 @@ def search(files: QuerySet[VictimFile], typed: str) -> QuerySet[VictimFile]:
     wanted = matching.Query(typed)
     members = VictimFile.objects.filter(Q(pk__in=files) | Q(merged_into__in=files))
     found = set()
-    for path in ("case__", "case__merged_into__"):
+    for path in ("case__", "case__merged_into__", "case__merged__"):
         described = (f"{path}name", stored.build_search_text("address", path), f"{path}phones")
         rows = members.filter(**{f"{path}isnull": False}).values_list(MAIN, "pk", *described)
         found |= {main for main, pk, *details in rows if str(pk) == typed or wanted.finds(*details)}
@@ -208,6 +210,11 @@ def select_cases(recovery: Recovery) -> QuerySet[Case]:
     return select_listed(recovery).exclude(pk__in=recovery.files.exclude(case=None).values_list(ROOT))
 
 
+def count_unfiled_evacuees(recovery: Recovery) -> int:
+    ordered = select_cases(recovery).filter(cases_queries.IS_NAMED, instruction=Instruction.LEAVE)
+    return ordered.filter(evacuated__gt=0).count()
+
+
 def search_cases(recovery: Recovery, *typed: str) -> list[Case]:
     wanted = [matching.Query(each) for each in typed]
     named = select_cases(recovery).filter(cases_queries.IS_NAMED)
@@ -224,7 +231,12 @@ def attach_shelters(files: list[Any]) -> None:
         )
     )
     stays = Stay.objects.filter(Q(case__in=members) | Q(case__merged_into__in=members), left_at=None)
-    shelters = {members[root]: name for root, name in stays.values_list(ROOT, "shelter__name")}
+    shelters: dict[int, str] = {}
+    columns = (ROOT, "case__merged_into__kind", "shelter__name", "name", "size")
+    for root, kind, shelter, name, size in stays.values_list(*columns):
+        shelters.setdefault(members[root], shelter)
+        if kind == CaseKind.SITE:  # only some of its people may be there
+            shelters[members[root]] += f" · {name} ({size})"
     for file in files:
         file.shelter = shelters.get(file.pk, "")
 

@@ -60,6 +60,7 @@ def file_list(request: MemberRequest, number: int) -> HttpResponse:
         "costs": recoveries.sum_costs(recovery),
         "pressing": [each for each in to_meet if each.is_pressing],
         "deadline": next((each for each in to_meet if each.days_left >= 0), None),
+        "unfiled": queries.count_unfiled_evacuees(recovery),
         "unnotified": recoveries.count_unnotified(recovery),
     }
     return render(request, "recovery/files.html", context)

@@ -7,19 +7,28 @@ from django.db.models.functions import Cast, Concat, StrIndex, Substr
 from boucle.during.cases import events, queries
 from boucle.during.cases.actions import links
 from boucle.during.cases.models import Case, StatusUpdate
-from boucle.during.cases.rules import NAME_RETENTION
+from boucle.during.cases.rules import NAME_RETENTION, UNRESOLVED_RETENTION
 from boucle.foundation.core import clock
 from boucle.foundation.personal_data.actions.erasure import mask_in_archives
 from boucle.foundation.personal_data.registry import ROLES
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 
 
 def match_expired_cases() -> Q:
-    return _match_old() & ~queries.match_followed()
+    return _match_old() & ~_match_needed()
+
+
+def _match_needed() -> Q:
+    """An order outlasts its crisis, and its people must be told of the return."""
+    is_pending = Q(zone__ended_at=None) | Q(zone__ended_at__gt=clock.now() - NAME_RETENTION)
+    ordered = Case.objects.filter(is_pending, queries.IS_NAMED, zone__created_at__gt=clock.now() - UNRESOLVED_RETENTION)
+    real = ordered.filter(situation__nature__in=PUBLIC_NATURES, continued_as=None)
+    return queries.match_followed() | Q(pk__in=real.values("pk"))
 
 
 def purge_health_notes() -> int:
-    """A case that a victim's file keeps loses, on time, all but its name, phones and address."""
-    kept = Case.objects.filter(_match_old(), queries.IS_NAMED, queries.match_followed()).exclude(queries.IN_EMERGENCY)
+    """A case that a victim's file or an order keeps loses, on time, all but its name, phones and address."""
+    kept = Case.objects.filter(_match_old(), queries.IS_NAMED, _match_needed()).exclude(queries.IN_EMERGENCY)
     mask_in_archives([(ROLES["listed"], kept)])
     StatusUpdate.objects.filter(case__in=kept).exclude(note="", place="").update(note="", place="")
     blank = {"remarks": "", "place": "", "is_fragile": False, "contact": None}

@@ -86,7 +86,8 @@ def _keep_standing(before: Case, part: Case) -> Case:
     [now] = status.refresh([part.pk])
     if before.is_to_notify and not now.is_to_notify:
         [now] = status.record_return([part.pk])
-    if before.status_at is None or (now.status, now.status_at) == (before.status, before.status_at):
+    is_of_the_absent = bool(before.counts) and before.status in ("to_warn", "warned")
+    if is_of_the_absent or before.status_at is None or (now.status, now.status_at) == (before.status, before.status_at):
         return now
     source = StatusSource.STAFF if before.source in ("", StatusSource.SHELTER) else before.source
     known = {"status": before.status, "place": before.place, "at": before.status_at, "seen_at": now.status_at}

@@ -12,7 +12,7 @@ from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
 from django.utils import formats, timezone, translation
 from django.utils.text import format_lazy
-from django.utils.translation import gettext, pgettext
+from django.utils.translation import gettext, pgettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.cases import queries as cases_queries
@@ -183,7 +183,9 @@ def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
     count = people.count_evacuated(room, cases_tally.count_cases(room.situation))
     if group_queries.list_commune_crises(room.situation):
         count = group_queries.load_event(room.situation).total.evacuated
-    return _build_figure("people.evacuated", _("People evacuated"), count, page, _("or more"))
+    perhaps_outside = cases_queries.select_cases(room.situation).filter(is_unlocated=True, evacuated__gt=0)
+    qualifier = pgettext_lazy("figure", "about") if perhaps_outside.exists() else _("or more")
+    return _build_figure("people.evacuated", _("People evacuated"), count, page, qualifier)
 
 
 def _list_state_cells(tally: cases_tally.Tally) -> dict[str, tuple[Any, group_queries.Cell]]:

@@ -3,6 +3,7 @@
 from uuid import UUID
 
 from django.db import transaction
+from django.utils.translation import gettext as _
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, reports, splits
@@ -14,18 +15,30 @@ from boucle.during.crisis.people import picker
 from boucle.during.crisis.shelters.actions import register
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import person_names
+from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.languages import site_gettext
 
 ANSWERS = ("self", "staff", MESSAGE)  # the origins of the rows of the crisis form
 
 
 @transaction.atomic
-def split_household(*, case: Case, member: Case | None, name: str, size: int, report: Report, form_key: UUID) -> Case:
+def split_household(
+    *,
+    case: Case,
+    member: Case | None,
+    name: str,
+    size: int,
+    report: Report,
+    form_key: UUID,
+    was_sheltered: bool = False,
+) -> Case:
     """Those who leave the others also leave their line in the register. A form that is sent twice counts once."""
     if Case.objects.filter(situation=case.situation_id, key=f"split:{form_key}").exists():
         return case
     remaining = case.headcount - (member.size if member else size)
     rest = splits.split(case=case, member=member, name=name, size=size, report=report, form_key=form_key)
+    if was_sheltered:
+        _take_from_register(rest, case.headcount - remaining, report.user)
     _correct_register(rest, remaining, report.user)
     return rest
 
@@ -73,6 +86,15 @@ def _is_separate_news(part: Case, whole: Case) -> bool:
     return is_latest and is_about_some(whole, None if part.is_at_least else part.headcount or None, part.status)
 
 
+def _take_from_register(rest: Case, size: int, user: User | None) -> None:
+    """Those whom the household left behind are still awaited."""
+    present = Stay.objects.filter(queries.match_group(rest, "case__"), is_superseded=False, left_at=None)
+    stay = present.filter(size__gt=size).order_by("pk").last()
+    if stay is None:
+        raise NotAllowedError(_("Nobody would remain on their line of the register: separate the others instead."))
+    _resize(stay, stay.size - size, stay.left_behind, user)
+
+
 def _correct_register(rest: Case, remaining: int, user: User | None) -> None:
     """Those who are followed apart come first from the people who had not arrived, then from the last arrivals."""
     if rest.kind == CaseKind.SITE:
@@ -84,5 +106,9 @@ def _correct_register(rest: Case, remaining: int, user: User | None) -> None:
         remaining = max(0, remaining - size)
         absent = stay.left_behind and min(stay.left_behind, remaining)
         if (size, absent) != (stay.size, stay.left_behind):
-            draft = register.HouseholdDraft(stay.name, size, stay.phone, stay.address, stay.needs, left_behind=absent)
-            register.update_household(household=stay, user=user, draft=draft)
+            _resize(stay, size, absent, user)
+
+
+def _resize(stay: Stay, size: int, absent: int | None, user: User | None) -> None:
+    draft = register.HouseholdDraft(stay.name, size, stay.phone, stay.address, stay.needs, left_behind=absent)
+    register.update_household(household=stay, user=user, draft=draft)

@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.during.cases import engine
 from boucle.during.cases.actions.reports import Report
-from boucle.during.cases.enums import CaseStatus, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.forms import SeenField
 from boucle.during.crisis.people.actions import new_cases
@@ -152,11 +152,15 @@ class SplitForm(forms.Form):
     )
     name = LineField(label=pgettext_lazy("party", "Name"), max_length=160, required=False)
     size = forms.IntegerField(label=gettext_lazy("Number of people"), min_value=1, max_value=MAX_PEOPLE, initial=1)
+    was_sheltered = forms.BooleanField(label=gettext_lazy("They were among those in the shelter"), required=False)
     status = forms.ChoiceField(label=gettext_lazy("Status"), choices=CaseStatus.choices, initial=CaseStatus.HOSPITAL)
     place = LineField(label=gettext_lazy("Where they are, or are going"), max_length=200, required=False)
 
-    def __init__(self, *args: Any, members: Sequence[Case], **options: Any) -> None:
+    def __init__(self, *args: Any, members: Sequence[Case], case: Case, **options: Any) -> None:
         super().__init__(*args, **options)
+        is_partly_sheltered = case.kind != CaseKind.SITE and (case.counts or {}).get("arrived")
+        if not is_partly_sheltered:
+            del self.fields["was_sheltered"]
         field = self.fields["member"]
         assert isinstance(field, forms.ChoiceField)
         field.choices = [*((each.pk, each.name) for each in members), ("", _("Somebody else"))]

@@ -45,6 +45,7 @@ def split_case(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseB
     def save(data: dict[str, Any]) -> Case:
         report = Report(source=StatusSource.STAFF, user=ctx.user, status=data["status"], place=data["place"])
         who = {"member": members.get(data["member"]), "name": data["name"], "size": data["size"]}
+        who["was_sheltered"] = data.get("was_sheltered", False)
         return splits.split_household(case=case, report=report, form_key=data["form_key"], **who)
 
     return form_pages.form_page(
@@ -55,7 +56,7 @@ def split_case(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseB
         save=save,
         success=_("They are now followed apart."),
         next_url=lambda rest: reverse("crisis:party", args=[ctx.room.pk, rest.pk]),
-        form_options={"members": list(members.values())},
+        form_options={"members": list(members.values()), "case": case},
         submit_label=_("Separate"),
         cancel_url=url,
     )

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.urls import reverse
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Message, Signal
@@ -230,3 +231,13 @@ def test_whoever_stayed_behind_keeps_her_name_in_her_familys_history(crew, mayor
     mentions.catch_up()
     mayor.post(route(crew, "party_link", find(crew, "Fatima").pk), {"other": find(crew, "Karim").pk})
     assert "Fatima Ziani" in " ".join(list_needs(Row(find(crew, "Karim"))))
+
+
+@pytest.mark.parametrize(("was_sheltered", "others"), [("", {"arrived": 3}), ("on", {"arrived": 2, "to_warn": 1})])
+def test_separating_one_of_a_parted_household_keeps_the_others_as_they_were(crew, client, was_sheltered, others):
+    pk = find(crew, "Luc").pk
+    check_in(crew, "Famille Collard", 3, case=pk, left_behind=1)
+    client.force_login(crew.mayor)
+    hugo = {"name": "Hugo", "size": 1, "status": "hospital", "was_sheltered": was_sheltered}
+    client.post(reverse("crisis:party_split", args=[crew.room.pk, pk]), hugo)
+    assert count(crew).people == {"hospital": 1, **others}
