@@ -16,10 +16,11 @@ from boucle.during.mutual_aid.models import Need, Notification
 from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.lifecycle.actions.contact import purge_contacts
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.factories import accounts, contributions
+from tests.factories import accounts, contributions, situations
 from tests.factories import mutual_aid as mutual_aid_factories
 from tests.factories.mutual_aid import propose, read, staff_path
 
@@ -218,3 +219,11 @@ def test_open_needs_outlive_their_situation_and_the_purge(place: Territory, staf
     with clock.freeze(clock.now() + timedelta(days=500)):
         purge_contacts()
     assert not waiting.contribution.contacts.exists()
+
+
+def test_a_doubtful_request_without_a_theme_learns_that_it_is_overdue_during_a_crisis(place: Territory) -> None:
+    need, _secret = mutual_aid_factories.need(place, "Du pain")
+    Need.objects.update(needs_review=True)
+    Contribution.objects.filter(pk=need.pk).update(theme=None, situation=situations.situation(place))
+    work_after(hours=30)
+    assert list(need.notifications.values_list("event", flat=True)) == ["overdue"]

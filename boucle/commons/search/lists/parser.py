@@ -18,6 +18,7 @@ from boucle.foundation.territories.addresses import address_parser, geocoder, re
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
+NEARBY_METRES = 30_000
 MAX_QUERY_LENGTH = 200
 DEFAULT_RADIUS_M = 2000  # the median French commune
 BORDER_MARGIN_M = 2000  # the next street may be in the next commune
@@ -92,6 +93,16 @@ class FilterParser:
             return {}
         return fields | (self.parse_distance(fields) if self.get_text("distance") else {})
 
+    def is_nearby(self, place: Territory) -> bool:
+        """A far or foreign commune is more likely the namesake of one of the territory's own villages."""
+        home = self.territory
+        if place.country != home.country:
+            return territories_queries.is_within(place.pk, home.pk)
+        if home.lat is None or home.lon is None or place.lat is None or place.lon is None:
+            return True
+        is_close = tiles.distance_metres(home.lat, home.lon, place.lat, place.lon) <= (home.radius or 0) + NEARBY_METRES
+        return is_close or territories_queries.is_within(place.pk, home.pk)
+
     def resolve_place(self, raw: str) -> dict[str, Any]:
         if text.fold(raw) == text.fold(self.territory.name):
             return {"place": self.territory, **self.get_centre_fields(self.territory)}
@@ -100,7 +111,7 @@ class FilterParser:
             return address
         found_place = territories_queries.search_places(raw, inside=self.territory)
         place = found_place.only
-        if place is not None:
+        if place is not None and (found_place.point or self.is_nearby(place)):
             if not territories_queries.is_within(place.pk, self.territory.pk):
                 self.warn(
                     _("%(place)s is outside %(territory)s: the nearest listings are shown.")
@@ -113,9 +124,11 @@ class FilterParser:
             )
         if found_place.point:
             return {"point": found_place.point}
-        if found_place.candidates:
+        if found_place.candidates and place is None:
             return {"candidates": found_place.candidates}
-        self.warn(_("No commune called “%(place)s” was found: check the name, or type a postal code.") % {"place": raw})
+        self.warn(
+            _("No commune called “%(place)s” was found nearby: check the name, or type a postal code.") % {"place": raw}
+        )
         return {}
 
     def resolve_street_address(self, raw: str) -> dict[str, Any] | None:

@@ -13,8 +13,10 @@ from django.utils.translation import gettext as _
 
 from boucle.during.initiatives import rules
 from boucle.during.initiatives.models import Claim, Report
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, form_keys, ids
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Purpose
@@ -47,6 +49,8 @@ def create_report(
     report, is_new = Report.objects.get_or_create(form_key=form_key, defaults=fields)
     if is_new and is_closed_today:
         _invalidate_pages(contribution)
+    if is_new and not is_urgent:  # an urgent one rings whoever is on duty
+        _tell_referents(contribution)
     if is_new and email:
         report.sender = save_sender(contribution, email)
         report.save(update_fields=["sender"])
@@ -64,6 +68,23 @@ def mark_report_handled(*, report: Report, user: User) -> Report:
         if report.is_closed_today:
             _invalidate_pages(report.contribution)
     return report
+
+
+@site_language()
+def _tell_referents(contribution: Contribution) -> None:
+    """At most once a day for each listing, and without the visitor's words, which nobody has read."""
+    chain = accounts_queries.list_escalation_chain(contribution.territory_id, contribution.theme_id)
+    if not chain:
+        return
+    subject = _("A visitor wrote about “%(title)s”") % {"title": contribution.title}
+    messages_actions.notify(
+        to=accounts_queries.list_assignees(chain[0].territory_id, chain[0].theme_id),
+        key=f"visitor:{contribution.uid}:{clock.today()}",
+        text=subject,
+        path=reverse("initiatives:requests", args=[contribution.reference]),
+        email=messages_actions.Email(subject),
+        situation=contribution.situation,
+    )
 
 
 def _invalidate_pages(contribution: Contribution) -> None:
@@ -121,6 +142,7 @@ def create_claim(
     """Record an organisation's claim to a fiche. Idempotent on `form_key`."""
     if replay := form_keys.find_replay(Claim, form_key):
         return replay
+    _tell_referents(contribution)
     saved_contact = lifecycle_actions.save_contact(contribution=contribution, purpose=Purpose.CLAIMANT, details=contact)
     try:
         with transaction.atomic():

@@ -66,7 +66,12 @@ def _serialize_entry(contribution: Contribution) -> dict[str, Any]:
     initiative = fields.get_initiative(contribution)
     town = "" if contribution.territory.name in contribution.address else contribution.territory.name
     lines = (
-        [", ".join(filter(None, [contribution.address, town])), _format_hours(initiative), initiative.public_url]
+        [
+            ", ".join(filter(None, [contribution.address, town])),
+            _format_days(initiative),
+            _format_hours(initiative),
+            initiative.public_url,
+        ]
         if initiative
         else []
     )
@@ -76,6 +81,11 @@ def _serialize_entry(contribution: Contribution) -> dict[str, Any]:
         "lines": [line for line in lines if line],
         "phone": initiative.public_phone if initiative else "",
     }
+
+
+def _format_days(initiative: Initiative) -> str:
+    days = {_("First day: %(day)s"): initiative.starts_on, _("Last day: %(day)s"): initiative.ends_on}
+    return " · ".join(label % {"day": formatting.format_date(day)} for label, day in days.items() if day)
 
 
 def _format_hours(initiative: Initiative) -> str:

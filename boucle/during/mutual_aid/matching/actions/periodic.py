@@ -60,7 +60,7 @@ def _notify_overdue() -> None:
     """
     late = select_open_needs().filter(stage=Stage.WAITING, danger_text="", due_at__lte=clock.now())
     # Skip incident reports, which are stored as needs when no crisis room is open. Their authors expect no volunteer.
-    for need in late.exclude(needs_review=True, contribution__theme=None):
+    for need in late.exclude(needs_review=True, contribution__theme=None, contribution__situation=None):
         notifications.notify_overdue(need)
 
 
