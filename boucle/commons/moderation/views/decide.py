@@ -67,7 +67,7 @@ def _apply_decision(request: HttpRequest, contribution: Contribution, form: Deci
     _flash_result(request, contribution, Verb(cleaned["verb"]))
     is_unsent = cleaned["verb"] == Verb.RETURN and not messages_actions.can_notify_author(contribution)
     if is_unsent and item.has_phone(contribution):
-        following = contribution  # its page has the number to call
+        following = contribution.reference  # its page has the number to call
     next_url = (
         workspace.build_item_url(following, tab)
         if following
