@@ -69,7 +69,9 @@ class Crawler:
         """The anchors of a page, whose links and forms are taken up; none for a file."""
         response = self.client.get(address)
         self.client.cookies.pop(settings.LANGUAGE_COOKIE_NAME, None)
-        if response.status_code not in ANSWERED:
+        # A listing's page is cached for everybody, so its link says whom it is for, and others are told why not.
+        is_for_others = (response.status_code, step.words) == (403, "Accès référent")
+        if response.status_code not in ANSWERED and not is_for_others:
             self.problems.append(f"{response.status_code}: {step}")
         if response.status_code in {301, 302, 303}:
             self.take(step, urljoin(address, response["Location"]), get_view_name(address))

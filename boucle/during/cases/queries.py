@@ -292,11 +292,17 @@ def _list_open_crises(territory_id: int, access: GroupAccess) -> QuerySet[Any, A
 
 
 def list_streets(situation: Situation, names: list[str] | None = None) -> list[dict[str, Any]]:
-    """Return each street's `street`, `doors`, `remaining` and `grave`, those with the most to do first."""
+    """Return each street's `street`, `doors`, `remaining` and `grave`, those with the most to do first.
+
+    `unchecked` is the part of `remaining` that the tally counts as doors, because no name goes with them.
+    """
     doors = select_cases(situation).exclude(street="").order_by().values("street")
     doors = doors.filter(instruction__in=MUST_BE_FOUND, **({} if names is None else {"street__in": names}))
     counts = doors.annotate(
-        doors=Count("id"), remaining=Count("id", filter=IS_OPEN), grave=Count("id", filter=Q(status__in=engine.GRAVE))
+        doors=Count("id"),
+        remaining=Count("id", filter=IS_OPEN),
+        unchecked=Count("id", filter=IS_OPEN & IS_ADDRESS),
+        grave=Count("id", filter=Q(status__in=engine.GRAVE)),
     )
     return sorted(map(dict, counts), key=lambda row: (not row["grave"], not row["remaining"], row["street"]))
 

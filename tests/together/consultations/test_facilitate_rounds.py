@@ -98,9 +98,10 @@ def test_a_round_is_planned_changed_opened_and_extended(public_consultation: Con
     round_ = row.rounds.get()
     assert ([asked.item for asked in round_.asked.all()], round_.introduction) == ([first, second], "Bonjour")
     assert "Round 1 is open." in client.post(consultation_url(row, "round_open", 1), follow=True).content.decode()
-    client.post(consultation_url(row, "round_extend", 1), {"closes_at": format_future_datetime(days=5)})
+    later = format_future_datetime(days=5)
+    client.post(consultation_url(row, "round_extend", 1), {"closes_at": later})
     round_.refresh_from_db()
-    assert timezone.localtime(round_.closes_at).strftime("%Y-%m-%dT%H:%M") == format_future_datetime(days=5)
+    assert timezone.localtime(round_.closes_at).strftime("%Y-%m-%dT%H:%M") == later
     client.post(consultation_url(row, "round_extend", 1), {"closes_at": ""})
     round_.refresh_from_db()
     assert round_.closes_at is None

@@ -100,7 +100,7 @@ def test_a_panel_is_not_joined(client: Client) -> None:
     consultations_factories.open_round(row)
     address = f"/c/{row.contribution.reference}/join/"
     assert "for the people who were invited" in get(client, address)
-    assert "for the people who were invited" in post(client, address, {}, 409)
+    assert "for the people who were invited" in post(client, address, {}, 422)
     assert Participant.objects.count() == 0
 
 

@@ -1,4 +1,4 @@
-"""Build the dashboard's map: a room's zones, signals (grouped reports of one event), tasks, shelters and needs."""
+"""Build the dashboard's map: a room's zones, signals, people in an emergency, tasks, shelters and needs."""
 
 import math
 from collections import defaultdict
@@ -17,14 +17,17 @@ from django.utils.translation import gettext_lazy
 from boucle.commons.maps import engine as maps_engine
 from boucle.commons.maps.queries import background, streets
 from boucle.commons.maps.queries.background import Background, Point
-from boucle.during.crisis.enums import Topic, Urgency, VerificationLevel, ZoneKind
+from boucle.during.cases import queries as cases_queries
+from boucle.during.cases.enums import CaseStatus
+from boucle.during.cases.models import Case
+from boucle.during.crisis.enums import ORDER_KINDS, Topic, Urgency, VerificationLevel, ZoneKind
 from boucle.during.crisis.maps import house_dots
 from boucle.during.crisis.maps.engine import shapes as maps_shapes
-from boucle.during.crisis.models import Notice, Room, Shelter, Signal, Zone
+from boucle.during.crisis.models import Message, Notice, Room, Shelter, Signal, Zone
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.signals import queue
 from boucle.during.mutual_aid.board import queries as board_queries
-from boucle.foundation.core import tiles
+from boucle.foundation.core import tiles, viewer
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -42,7 +45,7 @@ from boucle.foundation.territories.queries.revision_cache import get_across_revi
 WIDTH, HEIGHT = 480, 400
 MAX_HELP_POINTS, MAX_ZONE_POINTS = 300, 5_000
 MAX_ZONE_LENGTH = 8_000  # characters: a zone is also drawn on its public notice
-MAX_PUBLIC_LENGTH, MIN_ZONE_LENGTH = 6_000, 300  # characters, for all the orders of a public map, and for its streets
+MAX_PUBLIC_LENGTH, MIN_ZONE_LENGTH = 6_000, 300  # characters, for all the zones of a public map, and for its streets
 DOT_LENGTH = len("M480 400h0")
 SHELTER_REACH = 0.03  # degrees
 MAX_HOUSES_LENGTH = 30_000  # characters of an SVG path
@@ -63,6 +66,7 @@ SYMBOLS = {
     symbol.shape: symbol
     for symbol in (
         Symbol("danger", gettext_lazy("Emergency"), "triangle-alert"),
+        Symbol("transport", CaseStatus.TRANSPORT.label, "truck"),
         Symbol("evacuated", gettext_lazy("evacuated zone"), "log-out"),
         Symbol("confined", gettext_lazy("shelter-in-place zone"), "shield"),
         Symbol("flood", gettext_lazy("flooded zone"), "waves-horizontal"),
@@ -94,6 +98,7 @@ class UnlocatedItem:
     what: Any
     title: str
     url: str
+    count: int = 1  # with those that it stands for
 
 
 @dataclass(frozen=True)
@@ -120,12 +125,13 @@ class Map:
         return [symbol for shape, symbol in SYMBOLS.items() if shape in shapes]
 
 
-def list_places(room: Room, needs: list[board_queries.Shortage], *, max_signals: int | None = None) -> list[Place]:
-    """Return the located items, gravest first."""
+def list_places(room: Room, needs: list[board_queries.Shortage], *, limit: int | None = None) -> list[Place]:
+    """Return the located items, gravest first, with at most `limit` signals and as many cases."""
     zones = [locate_zone(zone) for zone in _select_zones(room)]
     places = [
         *filter(None, zones),
-        *_list_signal_places(room, max_signals),
+        *_list_signal_places(room, limit),
+        *_list_case_places(room, limit),
         *_list_task_places(room),
         *_list_shelter_places(room),
         *_list_need_places(room, needs),
@@ -189,8 +195,10 @@ def locate_zone(zone: Zone) -> Place | None:
 
 
 def list_unlocated(room: Room) -> list[UnlocatedItem]:
-    """Return the items that have no coordinates. A long list of signals or tasks ends with a link to the rest."""
-    items = [
+    """Return the items that have no coordinates. A long list ends with a link to the rest."""
+    cases = _select_cases(room).filter(lat=None)
+    items = [_describe_case(room, case) for case in cases[:MAX_UNLOCATED]]
+    items += [
         UnlocatedItem(zone.get_kind_display(), zone.title, reverse("crisis:zone", args=[room.pk, zone.pk]))
         for zone in _select_zones(room)
         if locate_zone(zone) is None
@@ -207,13 +215,17 @@ def list_unlocated(room: Room) -> list[UnlocatedItem]:
     tasks = _select_tasks(room).filter(has_place, point_lat=None)
     for task in tasks[:MAX_UNLOCATED]:
         items.append(UnlocatedItem(_("open task"), task.title, reverse("tasks:task", args=[task.uid])))
-    for rows, what, route in ((signals, _("Signals"), "crisis:signals"), (tasks, _("Tasks"), "crisis:tasks")):
+    for rows, what, route in (
+        (cases, _("People"), "crisis:people"),
+        (signals, _("Signals"), "crisis:signals"),
+        (tasks, _("Tasks"), "crisis:tasks"),
+    ):
         if (more := rows.count() - MAX_UNLOCATED) > 0:
-            items.append(UnlocatedItem(what, f"+ {more}", reverse(route, args=[room.pk])))
+            items.append(UnlocatedItem(what, f"+ {more}", reverse(route, args=[room.pk]), more))
     return items
 
 
-def select_located_signals(room: Room) -> QuerySet[Signal]:
+def _select_located_signals(room: Room) -> QuerySet[Signal]:
     is_published = Exists(Notice.objects.published().filter(signal=OuterRef("pk")))
     # A confirmed road closure stays on the map while its notice is public, even after its signal has ended.
     waiting = room.signals.filter(
@@ -223,7 +235,7 @@ def select_located_signals(room: Room) -> QuerySet[Signal]:
 
 
 def _list_signal_places(room: Room, limit: int | None) -> list[Place]:
-    shown = select_located_signals(room).order_by(*queue.build_order())
+    shown = _select_located_signals(room).order_by(*queue.build_order())
     if limit:  # a team must never be sent along a closed road that the map left out
         shown = shown.filter(IS_CLOSED_ROAD | Q(pk__in=shown.exclude(IS_CLOSED_ROAD).values("pk")[:limit]))
     places = []
@@ -241,6 +253,37 @@ def _list_signal_places(room: Room, limit: int | None) -> list[Place]:
         what = f"{SYMBOLS[shape].label} · {levels[signal.verification_level]}"
         url = reverse("crisis:signal", args=[room.pk, signal.pk])
         places.append(Place(shape, what, signal.shown_title, url, signal.lat, signal.lon))
+    return places
+
+
+def count_left_out(room: Room, limit: int) -> int:
+    lists = (_select_located_signals(room).exclude(IS_CLOSED_ROAD), _select_cases(room).exclude(lat=None))
+    return sum(max(0, rows.count() - limit) for rows in lists)
+
+
+def _select_cases(room: Room) -> QuerySet[Case]:
+    """Select the emergencies that no urgent signal puts on the map. Their homes are shown only to those who operate."""
+    if viewer.hides_notes():
+        return Case.objects.none()
+    urgent = room.signals.filter(queue.OPEN, urgency=Urgency.HIGH).exclude(lat=None)
+    reported = Message.objects.filter(signal__in=urgent).exclude(case=None)
+    cases = cases_queries.select_cases(room.situation).filter(cases_queries.IN_EMERGENCY)
+    return cases_queries.rank(cases.exclude(pk__in=reported.values_list(Coalesce("case__merged_into", "case"))))
+
+
+def _describe_case(room: Room, case: Case) -> UnlocatedItem:
+    """A map may be on a wall display, so it names nobody."""
+    title = _("Entry no. %(number)s") % {"number": case.pk}
+    return UnlocatedItem(case.get_status_display(), title, reverse("crisis:party", args=[room.pk, case.pk]))
+
+
+def _list_case_places(room: Room, limit: int | None) -> list[Place]:
+    places = []
+    for case in _select_cases(room).exclude(lat=None).only("status", "lat", "lon")[:limit]:
+        assert case.lat is not None and case.lon is not None
+        shape = "transport" if case.status == CaseStatus.TRANSPORT else "danger"
+        item = _describe_case(room, case)
+        places.append(Place(shape, item.what, item.title, item.url, case.lat, case.lon))
     return places
 
 
@@ -332,31 +375,42 @@ def build_zone_map(zone: Zone) -> Map | None:
     return replace(_draw_map(territory, box, [place], []), marks=[])
 
 
-def build_public_map(territory: Territory, zones: list[Place], shelters: list[Place]) -> Map | None:
-    """Build a light map of orders, with the shelters near them. A distant shelter must not shrink them to a dot."""
-    shapes = [maps_shapes.load_shape(each.geometry or {}) for each in zones]
+def build_signal_map(signal: Signal) -> Map | None:
+    if signal.lat is None or signal.lon is None:
+        return None
+    shape = "danger" if signal.urgency == Urgency.HIGH else "signal"
+    place = Place(shape, SYMBOLS[shape].label, signal.shown_title, "", signal.lat, signal.lon)
+    return build_map(signal.room.situation.territory, [place], [])
+
+
+def build_public_map(territory: Territory, zones: list[Place], others: list[Place]) -> Map | None:
+    """Build a light map of zones, with the other places near them. A distant one must not shrink them to a dot."""
     box = _choose_box(territory, zones)
     if box is None:
         return None
     reach = max(background.measure_span(box), SHELTER_REACH)
     near = [
-        each
-        for each in shelters
+        replace(each, geometry=None)
+        for each in others
         if box.south - reach < each.lat < box.north + reach and box.west - reach < each.lon < box.east + reach
     ]
     box = _round_outwards(_choose_box(territory, [*zones, *near]) or box)
     drawing = _draw_map(territory, box, [*near, *(replace(each, geometry=None) for each in zones)], [])
-    view = drawing.ground.view
-    length = max(MAX_PUBLIC_LENGTH // len(zones), MIN_ZONE_LENGTH)
-    paths = [(each.shape, _format_order(shape, view, length)) for each, shape in zip(zones, shapes, strict=True)]
+    shapes = [(each.shape, maps_shapes.load_shape(each.geometry)) for each in (*zones, *others) if each.geometry]
+    length = max(MAX_PUBLIC_LENGTH // len(shapes), MIN_ZONE_LENGTH)
+    paths = [(kind, _format_lightly(shape, drawing.ground.view, length)) for kind, shape in shapes]
     step = len(drawing.dots) // MAX_PUBLIC_LENGTH + 1
     dots = "".join(f"M{each}" for each in drawing.dots.split("M")[1::step])
-    return replace(drawing, zones=paths[::-1], dots=dots)
+    marks = sorted(drawing.marks, key=lambda mark: mark.place.shape in ORDER_KINDS)
+    return replace(drawing, zones=paths[::-1], dots=dots, marks=[replace(each, count=1) for each in marks])
 
 
-def _format_order(shape: maps_shapes.Shape, view: outlines.Viewport, max_length: int) -> str:
-    if shape.geom_type != "MultiPoint":
-        return maps_engine.format_area(maps_engine.project_area(shapely.geometry.mapping(shape), view), max_length)
+def _format_lightly(shape: maps_shapes.Shape, view: outlines.Viewport, max_length: int) -> str:
+    geometry = shapely.geometry.mapping(shape)
+    if shape.area:
+        return maps_engine.format_area(maps_engine.project_area(geometry, view), max_length)
+    if shape.length and len(line := _format_zone(geometry, view)) <= max_length:
+        return line
     return _format_dots(shape, view, max_length)
 
 

@@ -14,7 +14,7 @@ from boucle.during.crisis.maps import actions, cascade, follow_up, house_dots, p
 from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.maps.forms import OutageForm, TaskRoleForm, ZoneForm
 from boucle.during.crisis.maps.impact import Impact
-from boucle.during.crisis.models import Zone
+from boucle.during.crisis.models import Room, Zone
 from boucle.during.crisis.teams import queries as teams_queries
 from boucle.during.crisis.views import RoomContext, build_room_renderer, room_view
 from boucle.during.mutual_aid.calls.views import CampaignForm
@@ -22,6 +22,7 @@ from boucle.foundation.core import form_pages, tiles
 from boucle.foundation.tasks.models import Task
 
 MAX_FAILURES = 50
+MAX_COUNTED_ZONES = 5  # beside the map, because each reads the register
 
 
 @room_view("GET", "POST")
@@ -44,12 +45,14 @@ def operational_map(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
 
     def get_context() -> dict[str, Any]:
         shown = places.list_places(room, queries.list_unmet_needs(room, ctx.user))
+        unlocated = places.list_unlocated(room)
         return {
             "form": form,
             "outage_form": outage_form,
-            "zones": room.zones.filter(ended_at=None).select_related("notice__contribution"),
+            "zones": _list_zones(room),
             "places": shown,
-            "unlocated": places.list_unlocated(room),
+            "unlocated": unlocated,
+            "unlocated_count": sum(each.count for each in unlocated),
             "map": places.build_map(territory, shown, places.list_published_coordinates(room)),
             "shapes": places.list_shapes(shown),
             "outline": reverse("maps:outline", args=[territory.slug]),
@@ -64,6 +67,22 @@ def operational_map(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
         renderer=build_room_renderer(ctx),
         get_context=get_context,
     )
+
+
+def _list_zones(room: Room) -> list[tuple[Zone, list[str]]]:
+    """Return the zones in force, latest first, with who is inside."""
+    zones = room.zones.filter(ended_at=None).select_related("notice__contribution").order_by("-pk")
+    inhabited = [each for each in zones if each.kind not in (ZoneKind.ROAD, ZoneKind.OUTAGE)][:MAX_COUNTED_ZONES]
+    return [(each, _describe_inside(Impact(each)) if each in inhabited else []) for each in zones]
+
+
+def _describe_inside(impact: Impact) -> list[str]:
+    lines = []
+    for label, group in ((_("Vulnerable people"), impact.people), (_("Sensitive sites"), impact.sites)):
+        text = _("%(label)s: %(count)d, and %(doubts)d not located") if group.unlocated else _("%(label)s: %(count)d")
+        if group.inside or group.unlocated:
+            lines.append(text % {"label": label, "count": len(group.inside), "doubts": len(group.unlocated)})
+    return lines
 
 
 def _redirect_after_creation(request: HttpRequest, zone: Zone) -> HttpResponse:

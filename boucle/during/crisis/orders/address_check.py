@@ -5,10 +5,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
-from boucle.during.crisis.alerts import banner, public_orders
+from boucle.during.crisis.alerts import banner, public_map, public_orders
 from boucle.during.crisis.alerts.banner import Announcement
 from boucle.during.crisis.alerts.display import LocalizedAlert
 from boucle.during.crisis.alerts.public_orders import LocalizedOrder
+from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import areas
 from boucle.during.crisis.shelters.queries import PublicShelter, list_public_shelters
 from boucle.foundation.core import restores, text, tiles
@@ -58,6 +59,12 @@ class Answer:
     def other_alerts(self) -> list[Announcement]:
         """A doubtful alert is given too: its header says whom it is for."""
         return [each for each in (*self.applying, *self.doubtful) if not _is_order(each)]
+
+    @property
+    def floods(self) -> list[public_map.Closure]:
+        """The published flooded zones that hold the address. They order nothing."""
+        flooded = (each for each in public_map.list_closures(self.place) if each.zone.kind == ZoneKind.FLOOD)
+        return [each for each in flooded if each.area.contains(self.home)]
 
     @property
     def may_have_to_leave(self) -> bool:

@@ -46,6 +46,7 @@ OTHER_LABELS = {
 @dataclass(frozen=True)
 class Row:
     case: Any  # a `Case` from `queries.select_all`
+    needs: str = ""  # see `timeline.build_rows`
 
     @property
     def title(self) -> str:

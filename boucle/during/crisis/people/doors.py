@@ -134,7 +134,7 @@ def list_emergencies(situation: Situation, streets: list[str]) -> list[Door]:
 
 
 def list_streets(situation: Situation, names: list[str] | None = None) -> list[dict[str, Any]]:
-    """As `queries.list_streets`, but a door and its people count once."""
+    """As `queries.list_streets`, but a door and its people count once. `named` is the rest of `remaining`."""
     streets = {each["street"]: each for each in queries.list_streets(situation, names)}
     cases = queries.select_doors(situation, list(streets))
     for door in _group(_list_neighbours(cases, ~Q(queries.IS_ADDRESS, name=""))):
@@ -142,7 +142,7 @@ def list_streets(situation: Situation, names: list[str] | None = None) -> list[d
         rows = list(map(Row, door.cases))
         street["doors"] -= len(rows) - 1
         street["remaining"] -= max(sum(row.is_open for row in rows) - 1, 0)
-    return list(streets.values())
+    return [each | {"named": max(each["remaining"] - each["unchecked"], 0)} for each in streets.values()]
 
 
 def _list_neighbours(cases: QuerySet[Case], condition: Q) -> list[Case]:

@@ -114,8 +114,8 @@ def _list_notes(tally: Tally) -> dict[CaseState, list[str]]:
     doors = tally.open_addresses
     return {
         CaseState.RESCUE: [
-            _format_rows(tally.rows[CaseState.RESCUE]),
             _fill(ngettext("%(count)d of them missing", "%(count)d of them missing", missing), missing),
+            _format_rows(tally.rows[CaseState.RESCUE]),
         ],
         CaseState.TRANSPORT: [_format_rows(tally.rows[CaseState.TRANSPORT])],
         CaseState.NO_NEWS: [

@@ -1,16 +1,19 @@
 """Everything that is known of a case, from every channel, newest first."""
 
+from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
 
-from django.db.models import Q
+from django.db.models import Case as Switch
+from django.db.models import OuterRef, Q, Subquery, TextField, When
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.during.cases import queries
+from boucle.during.cases import engine, queries
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.enums import Origin
@@ -59,6 +62,28 @@ def list_needs(row: Row) -> list[str]:
     size = ngettext("%(count)d person", "%(count)d people", case.headcount) % {"count": case.headcount}
     is_group = case.headcount > 1 and not case.counts
     return list(dict.fromkeys([*([size] if is_group else []), *remarks, *notes[:MAX_NOTES]]))
+
+
+def build_rows(cases: list[Case]) -> list[Row]:
+    """Give each case the words that came with a grave status, then the remarks on its people."""
+    ids = [case.pk for case in cases]
+    rows = Case.objects.filter(Q(pk__in=ids) | Q(merged_into__in=ids))
+    explained = rows.annotate(reason=Switch(When(status__in=engine.GRAVE, then=_select_reason())))
+    texts = defaultdict[int, list[str]](list)
+    for pk, root_id, reason, remarks in explained.values_list("pk", "merged_into", "reason", "remarks"):
+        lines = texts[root_id or pk]
+        lines.insert(0, reason or "")
+        lines.extend(remarks.splitlines())
+    return [Row(case, " · ".join(filter(None, dict.fromkeys(texts[case.pk])))) for case in cases]
+
+
+def _select_reason() -> Coalesce:
+    """Of two notes at the same moment, the first is a person's, and the second is the detector's."""
+    updates = StatusUpdate.objects.filter(case=OuterRef("pk"), at=OuterRef("status_at")).exclude(note="")
+    notes = updates.exclude(source=StatusSource.ORDER).order_by("pk").values("note")
+    messages = Message.objects.filter(case=OuterRef("pk"), signal__ended_at=None).exclude(origin=Origin.LOG)
+    latest = messages.order_by("-said_at").values("text")
+    return Coalesce(Subquery(notes[:1]), Subquery(latest[:1]), output_field=TextField())
 
 
 def _describe_update(update: StatusUpdate) -> Event:

@@ -148,7 +148,7 @@ def _build_group_line(request: ResourceRequest, group: Territory, pool: list[off
     lender = request.territory
     assert borrower is not None
     may_read = request.record is not None or borrower.group_access >= GroupAccess.NAMES  # else it was typed
-    what = request.name if may_read else request.get_variety_display().capitalize()
+    what = request.name if may_read else _describe_variety(request)
     title = _("%(what)s (%(count)d) for %(place)s") % {"what": what, "count": request.quantity, "place": borrower.name}
     line = replace(_build_line(request, title), detail=_("From %(place)s") % {"place": lender.name})
     if queries.is_unassigned(request) and lender == group:
@@ -158,6 +158,16 @@ def _build_group_line(request: ResourceRequest, group: Territory, pool: list[off
     if request.state == Kind.ASKED and (lender == group or lender.group_access == GroupAccess.ACT):
         return replace(line, action=pgettext("request", "Answer"), action_url=queries.build_url(request))
     return line
+
+
+def _describe_variety(request: ResourceRequest) -> str:
+    """A pump's category alone would read as a request for water."""
+    variety = request.get_variety_display()
+    return (
+        variety.capitalize()
+        if request.is_for_places
+        else _("A resource of the category “%(name)s”") % {"name": variety}
+    )
 
 
 def _describe_pool(ranked: list[offers.Offer]) -> str:

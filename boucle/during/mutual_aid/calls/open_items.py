@@ -79,7 +79,8 @@ def _build_call(callee: Any) -> Facts:
 
 def _describe_call(callee: Callee) -> Words:
     step = _("Vulnerable person to visit") if callee.needs_help else _("Vulnerable person to call")
-    title = " · ".join(filter(None, [step, callee.contact.name, callee.contact.full_address]))
+    detail = step if callee.needs_help else ""  # a round lists dozens of plain calls, whose status says what to do
+    title = " · ".join(filter(None, [detail, callee.contact.name, callee.contact.full_address]))
     return Words(
         title=f"{step} ({callee.campaign.name})",
         person=Person(title=title, phone=", ".join(callee.phones), record=callee),

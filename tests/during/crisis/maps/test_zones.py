@@ -6,6 +6,7 @@ from uuid import uuid4
 
 import pytest
 from django.urls import reverse
+from playwright.sync_api import expect
 
 from boucle.before.dominos.power_cut import actions as power_cut_actions
 from boucle.before.town.enums import Content
@@ -234,6 +235,12 @@ def test_a_zone_is_drawn_on_a_phone(page, client, crew, live_server):
     page.get_by_role("button", name="Publier et voir").click()
     page.get_by_role("link", name="Visible du public", exact=True).wait_for()
     assert len(Zone.objects.get().geometry["coordinates"][0]) == 5
+    page.goto(reverse("crisis:map", args=[crew.room.pk]))
+    expect(page.locator(".leaflet-container .zone.flood")).to_be_visible()
+    page.get_by_role("checkbox", name="Zone inondée").uncheck()
+    expect(page.locator(".leaflet-container :is(.zone.flood, .spot-flood)")).to_have_count(0)
+    page.get_by_role("button", name="Tracer sur la carte").click()
+    expect(page.get_by_role("button", name="Publier et voir")).to_be_visible()
 
 
 @pytest.mark.parametrize("kind", ["road", "flood"])

@@ -118,7 +118,8 @@ def test_a_group_that_no_longer_acts_commits_no_more(valley):
 def test_the_group_passes_a_request_to_an_owner_or_lends_its_own(valley):
     own, room = Equipment.objects.create(town=valley.group.place, name="Pompe 2", variety="water"), start(valley.group)
     first, second = (ask(valley.room, valley.bron, variety="water", name="Pompe de M. Roux") for _each in range(2))
-    assert "Eau (1) pour Bron" in (card := render_card(valley)) and "2 disponibles" in card and "Roux" not in card
+    assert "Moyen de la catégorie" in (card := render_card(valley)) and "(1) pour Bron" in card
+    assert "2 disponibles" in card and "Roux" not in card
     group = client_for(valley.group.lead)
     listed = group.get(reverse("crisis:neighbour_sites", args=[valley.group.place.slug]))
     assert "Fournir hors inventaire" in listed.text

@@ -1,8 +1,10 @@
 """A resident asks whether an address is concerned."""
 
 import logging
+from uuid import uuid4
 
 import pytest
+import shapely
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
@@ -10,6 +12,7 @@ from lxml import html
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.orders.address_check import check_address
 from boucle.foundation.core import clock
@@ -22,7 +25,7 @@ from boucle.foundation.territories.queries import revision_cache
 from tests import scenes
 from tests.during.crisis.orders.public_orders import LEAVE, alert, ask, end, give, post, read, start_crisis
 from tests.during.crisis.people import town
-from tests.factories import addresses, rooms, territories
+from tests.factories import accounts, addresses, rooms, territories
 from tests.town import checks, world
 
 pytestmark = pytest.mark.essential
@@ -224,3 +227,23 @@ def test_belgian_addresses_put_the_number_last(db, tmp_path):
     give(start_crisis(place), "rue de la Vesdre", "Kerkstraat")
     homes = ("Rue de la Vesdre 12, 4870 Trooz", "rue de la Vesdre, 12 bte 3", "Kerkstraat 7", "Grand'Rue 3")
     assert [ask(place, each) for each in homes] == ["leave", "leave", "leave", "none"]
+
+
+@pytest.mark.parametrize("is_public", [True, False])
+def test_a_flood_and_a_closed_road_are_shown_only_while_they_are_public(room, bron, is_public):
+    give(room, GRIMAUD)
+    user = accounts.coordinator(bron)
+    line = {"type": "LineString", "coordinates": [[4.915, 45.733], [4.917, 45.734]]}
+    drafts = (
+        maps_actions.ZoneDraft(uuid4(), ZoneKind.FLOOD, COURT, streets=[COURT]),
+        maps_actions.ZoneDraft(uuid4(), ZoneKind.ROAD, "le pont", shape=shapely.geometry.shape(line)),
+    )
+    zones = [maps_actions.create_zone(room=room, user=user, draft=each, is_public=is_public) for each in drafts]
+    signs = ('class="zone flood" d="M', 'class="zone road" d="M', "est en zone inondée")
+    page = post(bron, f"1 {COURT}").text
+    assert [each in page for each in signs] == [is_public] * 3
+    assert "est en zone inondée" not in post(bron, "2 rue des Tilleuls").text
+    for zone in zones:
+        maps_actions.end_zone(zone=zone, user=user)
+    page = post(bron, f"1 {COURT}").text
+    assert not any(each in page for each in signs)

@@ -162,6 +162,7 @@ def test_names_are_for_members_are_logged_and_are_purged(crew, mayor, evacuation
     log = reverse("crisis:people_accesses", args=[crew.room.pk])
     assert "Telephone" in read_main(mayor.get(log)).text and client_for(crew.phone).get(log).status_code == 403
     Situation.objects.update(closed_at=clock.now(), closed_by=crew.mayor)
+    crew.room.zones.update(ended_at=clock.now())  # an order in force keeps its names
     with clock.freeze(clock.now() + timedelta(days=31)):
         erasure.purge_expired()
     page = mayor.get(url(case)).text

@@ -222,6 +222,12 @@ def expect_both_crises(page):
         page.goto(url)
         for words in (LEAVE, "Restez chez vous."):
             expect(page.get_by_text(words)).to_be_in_viewport(ratio=1)
+    page.goto(PAGES[0])
+    instruction = page.get_by_text("Restez chez vous.").bounding_box()
+    for name in ("J’ai besoin d’aide", "112"):
+        link = page.locator(".tiles").get_by_role("link", name=name)
+        expect(link).to_be_in_viewport(ratio=1)
+        assert link.bounding_box()["y"] >= instruction["y"] + instruction["height"]
 
 
 def test_an_upgrade_links_an_old_alert_only_to_the_order_in_force_that_has_its_area(room):

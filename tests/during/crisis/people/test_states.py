@@ -45,7 +45,7 @@ def test_every_status_has_a_state_and_every_state_a_status():
 
 def test_a_site_is_in_the_tab_of_each_state_that_its_people_are_in(crew, mayor, evacuation):
     mayor.post(url(find(crew, "Camping")), {"expected": 240, "left": 230, "arrived": 0, "missing": 2})
-    tabs = open_tab(mayor, crew, "").get("navigation").names("link")
+    tabs = open_tab(mayor, crew, "").get("navigation", "Vues").names("link")
     assert tabs[:4] == ["Toutes", "À secourir 2", "À transporter 63", "Sans nouvelles 9"]
     assert tabs[4:] == ["Reste sur place", "Victime", "En sécurité 230", "Portes 4"]
     for state in ("rescue", "no_news", "safe"):
@@ -81,7 +81,7 @@ def test_being_told_of_the_return_changes_no_state(crew, mayor, evacuation):
     ("released", "tab"), [("open", "Toutes"), ("known", "En sécurité"), ("casualties", "Victime"), ("?", "Toutes")]
 )
 def test_a_released_tab_leads_to_the_matching_one(crew, mayor, evacuation, released, tab):
-    assert open_tab(mayor, crew, released).get("navigation").get("link", tab)["aria-current"] == "page"
+    assert open_tab(mayor, crew, released).get("navigation", "Vues").get("link", tab)["aria-current"] == "page"
 
 
 def test_the_overviews_figures_add_up_in_six_statements_at_most(crew, mayor, evacuation):

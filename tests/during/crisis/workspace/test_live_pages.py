@@ -173,7 +173,7 @@ def test_a_crowded_overview_map_keeps_dangers_and_closed_roads_and_counts_the_re
     add_signals(crew, 1, lat=45.75, lon=4.91, topic="road", verification_level="confirmed", title="Pont fermé")
     page = read()
     assert "<title>Sur le toit" in page and "<title>Pont fermé" in page
-    assert "7 autres signalements sur la carte complète" in page
+    assert "7 autres lieux sur la carte complète" in page
     assert read("crisis:map").count("<tr data-lat") == MAX_MAP_SIGNALS + 8
 
 

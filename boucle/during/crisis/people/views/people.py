@@ -14,9 +14,8 @@ from boucle.during.cases.enums import CaseState
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.orders import addresses
-from boucle.during.crisis.people import figures
+from boucle.during.crisis.people import figures, timeline
 from boucle.during.crisis.people.actions import access
-from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.queries import select_to_phone
 from boucle.during.crisis.people.search import search_mentions
 from boucle.during.crisis.shelters.forms import SearchForm
@@ -65,8 +64,9 @@ def people_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
         context |= _build_page(request, situation, tally)
         found = list(context["page"])
     access.log_access(situation=situation, cases=found, user=ctx.user)
-    context["tabs"] = _list_tabs(situation, tally, context.get("tab", ""))
-    context |= {"rows": list(map(Row, found)), "has_calls": select_to_phone(situation).exists()}
+    context["tabs"] = _list_tabs(tally)
+    context["work_tabs"] = _list_work_tabs(situation, tally, context.get("tab", ""))
+    context |= {"rows": timeline.build_rows(found), "has_calls": select_to_phone(situation).exists()}
     return render_room(request, ctx, "crisis/people/list.html", context)
 
 
@@ -106,10 +106,15 @@ def _select_tab(situation: Situation, tab: str, tally: cases_tally.Tally) -> Que
     return queries.rank(people.filter(is_listed))
 
 
-def _list_tabs(situation: Situation, tally: cases_tally.Tally, current: str) -> list[Tab]:
+def _list_tabs(tally: cases_tally.Tally) -> list[Tab]:
     tabs = [Tab(ALL, pgettext("list of people", "All"))]
     for state, count in tally.states.items():
         tabs.append(Tab(state.value, state.label, figures.format_state(tally, state) if count else ""))
+    return tabs
+
+
+def _list_work_tabs(situation: Situation, tally: cases_tally.Tally, current: str) -> list[Tab]:
+    tabs = []
     if tally.addresses or current == DOORS:
         tabs.append(Tab(DOORS, _("Doors"), str(tally.open_addresses or "")))
     for name, (label, _condition) in WORK_TABS.items():

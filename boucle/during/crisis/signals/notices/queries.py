@@ -38,10 +38,14 @@ def list_latest(territory: Territory, limit: int) -> list[Notice]:
     return list(_select_public(territory)[:limit])
 
 
+def select_confirmed(territory: Territory) -> QuerySet[Notice]:
+    return _select_public(territory).filter(is_denial=False).exclude(until__lte=clock.now())
+
+
 def list_confirmed(territory: Territory, limit: int) -> list[Notice]:
     """Return the notices in force. Closed roads and zones come first, so that later news does not hide them."""
     is_closure = ExpressionWrapper(Q(topic=Topic.ROAD) | Q(zone__isnull=False), BooleanField())
-    notices = _select_public(territory).filter(is_denial=False).exclude(until__lte=clock.now())
+    notices = select_confirmed(territory)
     return list(notices.order_by(is_closure.desc(), "-contribution__verified_at", "-pk")[:limit])
 
 

@@ -5,6 +5,7 @@
   const form = document.getElementById('zone-form');
   const data = holder.dataset;
   const OVERLAP = 16; // pixels
+  const layers = new Map(); // by key of the legend
   window.boucleMap(holder, document.getElementById('zone-drawing'), show, () => {});
 
   function show(shown) {
@@ -12,10 +13,10 @@
     holder.dispatchEvent(new CustomEvent('map:shown', { bubbles: true, detail: shown }));
     for (const { kind, geometry } of JSON.parse(document.getElementById('zone-shapes').textContent)) {
       const style = { className: 'zone ' + kind + (geometry.type.endsWith('Polygon') ? ' area' : ''), interactive: false };
-      L.geoJSON(geometry, { style, pointToLayer: (_, at) => L.circleMarker(at, { radius: 2, ...style }) }).addTo(map);
+      L.geoJSON(geometry, { style, pointToLayer: (_, at) => L.circleMarker(at, { radius: 2, ...style }) }).addTo(getLayer(shown, kind));
     }
     for (const at of JSON.parse(document.getElementById('help-points').textContent) || []) {
-      L.circleMarker(at, { radius: 5, className: 'spot-help', interactive: false }).addTo(map);
+      L.circleMarker(at, { radius: 5, className: 'spot-help', interactive: false }).addTo(getLayer(shown, 'help'));
     }
     showPlaces(shown);
     if (!form) return;
@@ -25,6 +26,21 @@
     );
   }
 
+  // The key of the legend becomes the layer's switch.
+  function getLayer({ L, map }, shape) {
+    const key = holder.querySelector(`.legend .spot-${shape}`)?.closest('li');
+    if (!key) return map;
+    if (layers.has(key)) return layers.get(key);
+    const layer = L.layerGroup().addTo(map);
+    const box = Object.assign(document.createElement('input'), { type: 'checkbox', checked: true });
+    const label = document.createElement('label');
+    box.addEventListener('change', () => (box.checked ? layer.addTo(map) : layer.remove()));
+    label.append(box, ...key.childNodes);
+    key.append(label);
+    layers.set(key, layer);
+    return layer;
+  }
+
   // Rows come gravest first, and so do markers from the top. A marker counts those that it hides, and lists them.
   function showPlaces({ L, map, bindCard }) {
     const rows = [...holder.querySelectorAll('[data-lat]')];
@@ -32,7 +48,7 @@
       const html = holder.querySelector(`.legend .spot-${row.dataset.shape}`).cloneNode(true);
       const icon = L.divIcon({ className: 'spot place', html, iconSize: [36, 36] });
       const options = { title: row.querySelector('a').textContent, icon, zIndexOffset: 5000 * (rows.length - index) };
-      const marker = L.marker([row.dataset.lat, row.dataset.lon], options).addTo(map);
+      const marker = L.marker([row.dataset.lat, row.dataset.lon], options).addTo(getLayer({ L, map }, row.dataset.shape));
       return bindCard(marker, () => listAround(marker));
     });
     const project = marker => map.project(marker.getLatLng());
@@ -48,7 +64,7 @@
 
     function countHidden() {
       const visible = [];
-      for (const marker of markers) {
+      for (const marker of markers.filter(each => map.hasLayer(each))) {
         const at = project(marker), key = marker.getElement().firstChild;
         const top = visible.find(other => other.at.distanceTo(at) < OVERLAP);
         delete key.dataset.count;
@@ -57,6 +73,7 @@
       }
     }
     map.on('zoomend', countHidden);
+    holder.addEventListener('change', countHidden);
     countHidden();
   }
 
@@ -73,6 +90,7 @@
     const button = add('bottomleft', data.draw, () => {
       const wasBusy = field.value || map.pm.globalDrawModeEnabled();
       field.value = '';
+      form.classList.remove('panel');
       reset(!wasBusy);
     });
 

@@ -96,9 +96,9 @@ def _render_picture(ctx: RoomContext) -> str:
     """Render the alerts, map, warnings and activity. A room's members see every theme, so all get the same."""
     room = ctx.room
     territory = room.situation.territory
-    left_out = max(0, places.select_located_signals(room).exclude(places.IS_CLOSED_ROAD).count() - MAX_MAP_SIGNALS)
+    left_out = places.count_left_out(room, MAX_MAP_SIGNALS)
     needs = queries.list_unmet_needs(room, ctx.user)
-    shown = places.list_places(room, needs, max_signals=MAX_MAP_SIGNALS if left_out else None)
+    shown = places.list_places(room, needs, limit=MAX_MAP_SIGNALS if left_out else None)
     context = {
         "room": room,
         "page_date": clock.now(),

@@ -16,13 +16,18 @@ from django.utils.translation import pgettext
 
 from boucle.commons.moderation import enums as moderation_enums
 from boucle.commons.moderation.queries import queue as moderation_queue
+from boucle.during.cases import queries as cases_queries
 from boucle.during.crisis import queries as crisis_queries
 from boucle.during.crisis.enums import MessageCategory, VerificationLevel
+from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Room, Signal
 from boucle.during.crisis.open_items import records, worklist
 from boucle.during.crisis.open_items.actions import readings
 from boucle.during.crisis.open_items.ranking import RankedItem
 from boucle.during.crisis.open_items.worklist import Tab, TabCounts
+from boucle.during.crisis.people import maps as people_maps
+from boucle.during.crisis.people import timeline
+from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.views import pages as signals_pages
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view, staff_view
@@ -102,9 +107,12 @@ def work_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
         lambda: _load_listing(ctx, selection),
         on_reuse=lambda shared: readings.name_people(shared.rows, ctx.user),
     )
-    if "part" in request.GET:
-        return render(request, "crisis/open_items/fragment.html", listing.context)
+    first_url = listing.rows[0].item.url if listing.rows else ""
+    if "part" in request.GET:  # the row beside the list stays open, even once another has come first
+        marked = {"is_first_open": request.GET.get("open") == first_url}
+        return render(request, "crisis/open_items/fragment.html", listing.context | marked)
     preview = _build_preview(ctx, listing.rows[0]) if listing.rows else {}
+    preview |= {"first_url": first_url, "is_first_open": bool(first_url)}
     return render_room(request, ctx, "crisis/open_items/room.html", listing.context | preview)
 
 
@@ -243,8 +251,19 @@ def _build_preview(ctx: RoomContext, first: RankedItem) -> dict[str, Any]:
     """A wide screen opens the gravest row beside the list. This crisis's signals come with their forms."""
     signal: Signal | None = ctx.room.signals.filter(pk=first.record_id).first() if first.kind == "signal" else None
     if signal is None:
-        return {"first": first}
-    return signals_pages.build_signal_context(ctx, signal, queue.list_message_rows(signal))
+        return {"first": first, **_describe_case(ctx, first.stored.case_id)}
+    context = signals_pages.build_signal_context(ctx, signal, queue.list_message_rows(signal))
+    return context | {"map": places.build_signal_map(signal)}
+
+
+def _describe_case(ctx: RoomContext, case_id: int | None) -> dict[str, Any]:
+    if case_id is None or viewer.hides_notes():
+        return {}
+    case = cases_queries.select_cases(ctx.room.situation).filter(pk=case_id).first()
+    if case is None:  # on another crisis's list
+        return {}
+    access.log_access(situation=ctx.room.situation, cases=[case], user=ctx.user)
+    return {"case": case, "events": timeline.list_events(case)[:MAX_QUOTED], "map": people_maps.build_home_map(case)}
 
 
 def _load_situations(user: accounts_queries.AnyUser) -> dict[str, Any]:

@@ -1,0 +1,69 @@
+"""The map, the queue and the list each say where somebody in danger is, and what is wrong."""
+
+import pytest
+from django.urls import reverse
+
+from boucle.during.cases.models import Case
+from tests.during.crisis.orders.evacuation_helpers import say
+from tests.during.crisis.people.town import evacuate, find, tally, url
+from tests.factories import accounts
+from tests.factories.lesson_pages import client_for
+from tests.roles import read_main
+
+NOTE = "N’ose plus descendre l’escalier"
+
+
+@pytest.fixture
+def odile(crew, mayor):
+    mayor.post(reverse("crisis:round", args=[crew.room.pk]))
+    say(mayor, find(crew, "Odile"), "help", note=NOTE, follow=True)
+    return find(crew, "Odile")
+
+
+def get(client, crew, route, **query):
+    return client.get(reverse(f"crisis:{route}", args=[crew.room.pk]), query)
+
+
+def test_an_emergency_without_a_signal_is_on_the_map_or_counted_beside_it(crew, mayor, odile):
+    page = read_main(get(mayor, crew, "map"))
+    assert page.node.xpath("//tr[@data-shape='danger']//a/@href") == [url(odile)]
+    assert "Odile" not in page.text
+    Case.objects.filter(pk=odile.pk).update(lat=None, lon=None)
+    page = read_main(get(mayor, crew, "map"))
+    missing = page.node.xpath("//*[@id='unlocated']//a/@href")
+    assert missing[0] == url(odile)
+    assert page.get("link", "hors carte").text.startswith(f"{len(missing)} ")
+
+
+def test_the_map_says_who_is_in_a_zone_and_folds_its_form(crew, mayor):
+    evacuate(crew)
+    page = read_main(get(mayor, crew, "map"))
+    assert "Personnes vulnérables : 2" in page.text and "Sites sensibles : 2" in page.text
+    assert "panel" in page.node.get_element_by_id("zone-form").classes
+
+
+def test_the_queue_opens_a_case_with_its_news_and_marks_only_its_row(crew, mayor, odile):
+    page = get(mayor, crew, "signals").text
+    assert all(each in page for each in (NOTE, "sous oxygène", "room-map", "opens-first"))
+    assert "opens-first" in get(mayor, crew, "signals", part=1, open=url(odile)).text
+    assert "opens-first" not in get(mayor, crew, "signals", part=1, open=url(find(crew, "Paul"))).text
+
+
+def test_the_list_gives_needs_and_no_record_number(crew, mayor, odile):
+    row = read_main(get(mayor, crew, "people")).get("row", "Odile").text
+    assert f"{NOTE} · sous oxygène" in row and "n°" not in row
+
+
+def test_an_observer_gets_neither_their_home_nor_their_needs(crew, odile):
+    observer = client_for(accounts.observer(crew.room.situation.territory))
+    for route in ("board", "map", "signals", "people"):
+        page = get(observer, crew, route).text
+        assert not any(each in page for each in (NOTE, "oxygène", "spot-danger")), route
+
+
+def test_a_streets_visits_are_explained_by_the_overviews_doors(crew, mayor):
+    evacuate(crew, "chemin de la Court")
+    Case.objects.filter(pk=find(crew, "1 Chemin").pk).update(status="left")
+    assert tally(crew).open_addresses == 2
+    page = read_main(get(mayor, crew, "field_staff"))
+    assert "visites restantes : 3 sur 3 (portes à vérifier : 2, foyers ou sites : 1)" in page.text
