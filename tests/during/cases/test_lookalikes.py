@@ -99,3 +99,8 @@ def test_a_search_finds_six_digits_of_a_phone_or_a_whole_house_number():
 def test_a_search_for_a_street_ignores_the_suffix_of_a_house_number():
     assert all(Query(each).may_be_in("rue du Pont") for each in ("3 bis pont", "3b pont", "3 b pont"))
     assert not Query("3 rue du Pô Li").may_be_in("rue du Pont")
+
+
+def test_two_entries_that_resemble_one_of_another_crisis_are_safe_once():
+    entries = [doubts.Entry(pk, similar_to=9, is_site=False, is_grave=False, safe=2, evacuated=0) for pk in (1, 2)]
+    assert doubts.count_doubtfully_safe(entries) == 2

@@ -57,13 +57,14 @@ def count_once(group: Sequence[Entry], count: Callable[[Entry], int]) -> int:
 
 
 def group_lookalikes(entries: Sequence[Entry]) -> list[list[Entry]]:
-    """Group the entries whose questions lead to the same one."""
+    """Group the entries whose questions lead to the same one, even if only another crisis lists that one."""
     targets = {entry.id: entry.similar_to for entry in entries}
     groups = defaultdict(list)
     for entry in entries:
         path = [entry.id]
         while (target := targets[path[-1]]) in targets and target not in path:
             path.append(target)
-        last = min(path[path.index(target) :]) if target in path else path[-1]  # two entries may name each other
+        # Two entries may name each other.
+        last = min(path[path.index(target) :]) if target in path else target or path[-1]
         groups[last].append(entry)
     return list(groups.values())
