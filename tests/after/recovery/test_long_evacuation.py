@@ -1,21 +1,27 @@
 """A follow-up while a street is still closed, and some of its people are dead or missing."""
 
+from dataclasses import replace
 from datetime import timedelta
 
+import pytest
 from django.urls import reverse
 
+from boucle.after.lessons.debrief import people as debrief_people
 from boucle.after.recovery import exports
 from boucle.after.recovery.actions import files as actions
 from boucle.after.recovery.enums import REHOUSED
 from boucle.after.recovery.queries import deadlines, files
-from boucle.during.cases.actions import erasure, links, reports
+from boucle.during.cases.actions import erasure, links, reports, sharing
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case
+from boucle.during.crisis.actions import get_or_create_room
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.reports import figures
 from boucle.foundation.core import clock
+from tests.during.cases.cases_helpers import close
 from tests.during.crisis.people import town
 from tests.factories import recovery as factory
+from tests.factories import situations
 
 
 def record(crew, name, status, **news):
@@ -69,3 +75,33 @@ def test_evacuees_who_may_live_outside_the_zone_make_no_minimum(crew):
     assert "ou plus" in repr(figures.build_evacuated_figure(crew.room, None))
     Case.objects.filter(pk=case.pk).update(is_unlocated=True)
     assert "environ" in repr(figures.build_evacuated_figure(crew.room, None))
+
+
+def test_a_door_that_only_the_survey_lists_is_not_in_the_debrief(crew):
+    before = debrief_people.list_streets(crew.room)
+    door = {"key": "address:9", "kind": "address", "street": "Rue des Forges", "instruction": "return"}
+    crew.room.situation.held_cases.create(territory=crew.room.situation.territory, **door)
+    assert before and debrief_people.list_streets(crew.room) == before
+
+
+@pytest.mark.parametrize("evacuates", [False, True])
+def test_a_crisis_that_only_inherits_evacuees_does_not_count_them_as_its_victims(crew, evacuates):
+    storm = situations.situation(crew.room.situation.territory, by=crew.mayor, name="Tempête")
+    room = get_or_create_room(storm)
+    case = record(crew, "Aimé", "left", is_displaced=True)
+    sharing.share(situation=storm, case_ids=[case.pk])
+    if evacuates:
+        town.evacuate(replace(crew, room=room))
+    close(crew)
+    assert start(crew).files.filter(case=case).exists()
+    assert factory.start(storm, crew.mayor).files.filter(case=case).exists() == evacuates
+
+
+def test_a_move_noted_in_the_first_events_file_reaches_the_seconds(crew, recovery):
+    first = factory.file(recovery, crew.mayor, lodging="shelter")
+    second = factory.file(factory.start(factory.crisis(recovery.territory), crew.mayor), lodging="shelter")
+    actions.save_changes(actions.reload(first), {"lodging": "relatives"}, "", crew.mayor)
+    assert actions.reload(second).lodging == "relatives"
+    actions.save_changes(actions.reload(second), {"lodging": "temporary"}, "")
+    actions.save_changes(actions.reload(first), {}, "Rappelée", crew.mayor)
+    assert actions.reload(second).lodging == "temporary"

@@ -59,6 +59,7 @@ def list_unreached(room: Room) -> list[Unreached]:
 def list_streets(room: Room) -> list[Street]:
     """Return the streets with doors left. The purge of names erases the streets, which leaves one total."""
     doors = _select_open(room).filter(cases_queries.IS_ADDRESS).exclude(status__in=engine.GRAVE)
+    doors = doors.exclude(cases_queries.IS_RELEASED, zone=None)  # no order holds them
     is_silent = Q(status=CaseStatus.TO_WARN)
     counts = (
         doors.order_by("street")
@@ -92,8 +93,10 @@ def _count_people(case: Case) -> int:
 def _format_outcome(case: Case) -> str:
     if case.status in engine.GRAVE:
         return case.get_status_display()
-    if case.status == CaseStatus.WARNED or case.counts:
+    if case.status == CaseStatus.WARNED:
         return _("Warned, but not known to have left")
+    if case.counts:
+        return _("No news, although the others have left")
     if case.unanswered:
         text = ngettext("Never reached: %(count)d try", "Never reached: %(count)d tries", case.unanswered)
         return text % {"count": case.unanswered}

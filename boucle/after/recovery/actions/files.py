@@ -5,6 +5,7 @@ from typing import Any
 from uuid import NAMESPACE_OID, UUID, uuid5
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
@@ -69,11 +70,12 @@ def update_file(*, file: VictimFile, user: User, seen: int | None, values: Mappi
 def save_changes(file: VictimFile, values: Mapping[str, Any], note: str, user: User | None = None) -> None:
     """Change a file that `reload` returned, and add its new state to the history."""
     before = summarize(file)
+    former_lodging = _get_lodging(file)
     save_values(file, values)
     changes = [each for each in summarize(file) if each not in before]
     add_note(file, "\n".join([note, *changes]).strip(), user)
     if user and file.is_checked:
-        update_cases(file, user)
+        update_cases(file, user, has_moved=_get_lodging(file) != former_lodging)
 
 
 def save_values(file: VictimFile, values: Mapping[str, Any]) -> None:
@@ -110,10 +112,10 @@ def reload(file: VictimFile) -> VictimFile:
     return current
 
 
-def update_cases(file: VictimFile, user: User) -> None:
+def update_cases(file: VictimFile, user: User, *, has_moved: bool = False) -> None:
     """Tell the crisis what staff have checked: whether the home is unfit, and where they now sleep."""
     record_home(file, user)
-    _move_in_earlier_files(file)
+    _move_in_other_files(file, is_news=has_moved)
     for each in file.members if file.lodging in REHOUSED else ():
         stays.check_out(case=each.household, user=user)
         _record_lodging(each.household, file.lodging_place, user)
@@ -140,11 +142,18 @@ def record_home(file: VictimFile, user: User) -> None:
             reports.record(case=case, report=report)
 
 
-def _move_in_earlier_files(file: VictimFile) -> None:
-    """A household that is stricken twice sleeps in one place."""
-    values = {name: getattr(file, name) for name in LODGING}
-    earlier = queries.select_lookalikes(file).filter(queries.IS_OPEN, recovery__lt=file.recovery_id)
-    for other in earlier.exclude(**values) if file.lodging else ():
+def _get_lodging(file: VictimFile) -> dict[str, Any]:
+    return {name: getattr(file, name) for name in LODGING}
+
+
+def _move_in_other_files(file: VictimFile, *, is_news: bool) -> None:
+    """A household that is stricken twice sleeps in one place. A later event's file yields only to a new move."""
+    values = _get_lodging(file)
+    is_outdated = Q(recovery__lt=file.recovery_id)
+    if is_news and file.lodging in REHOUSED:
+        is_outdated |= Q(recovery__gt=file.recovery_id) & ~Q(lodging=Lodging.NOWHERE)
+    others = queries.select_lookalikes(file).filter(queries.IS_OPEN, is_outdated)
+    for other in others.exclude(**values) if file.lodging else ():
         is_namesake = bool(file.name) and person_names.is_same(file.name, other.name)
         has_moved = not {file.lodging, other.lodging} <= set(AT_HOME)
         if is_namesake and has_moved and file.household.location.is_same_home(other.household.location):

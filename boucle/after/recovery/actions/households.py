@@ -23,7 +23,7 @@ from boucle.foundation.core.languages import site_gettext
 
 def open_displaced(*, recovery: Recovery) -> None:
     """Households come before doors, which get a file only if nobody is known to live there."""
-    for case in sorted(queries.select_listed(recovery).filter(is_displaced=True), key=lambda each: not each.name):
+    for case in sorted(queries.select_stricken(recovery).filter(is_displaced=True), key=lambda each: not each.name):
         _record_unfit(recovery, case)
 
 
@@ -90,7 +90,7 @@ def link_case(*, file: VictimFile, case: Case, user: User | None) -> VictimFile:
 def follow_report(*, case: Case, report: reports.Report, **kwargs: Any) -> None:
     if report.is_displaced:
         for recovery in Recovery.objects.filter(territory=case.territory_id):
-            if queries.select_listed(recovery).filter(pk=case.pk).exists():
+            if queries.select_stricken(recovery).filter(pk=case.pk).exists():
                 _record_unfit(recovery, case)
     elif report.is_displaced is False:
         for file in (each for each in queries.select_by_cases([case.pk]) if each.cannot_return):

@@ -13,7 +13,7 @@ from boucle.after.recovery.models import Notice, Recognition, Recovery, VictimFi
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine import matching
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction
-from boucle.during.cases.models import Case
+from boucle.during.cases.models import Case, Listing
 from boucle.during.crisis.models import Stay
 from boucle.foundation.core import clock, person_names
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -205,6 +205,17 @@ def select_listed(recovery: Recovery) -> QuerySet[Case]:
     return cases_queries.select_roots(roots).filter(is_own).exclude(key__contains=":purged:")
 
 
+def select_stricken(recovery: Recovery) -> QuerySet[Case]:
+    """Select the cases that may get a file unasked: not those that only another crisis evacuated, and follows up."""
+    crisis_id = recovery.situation_id
+    filed = VictimFile.objects.exclude(case=None).values_list(ROOT)
+    copies = Case.objects.filter(continued_as__isnull=False, zone__room=F("situation")).values("continued_as")
+    is_inherited = Q(pk__in=copies.exclude(situation=crisis_id)) & Q(pk__in=filed)
+    ordered = Listing.objects.filter(situation=crisis_id, is_ordered=True).values("case")
+    is_ordered = Q(pk__in=ordered) | Q(pk__in=copies.filter(situation=crisis_id))
+    return select_listed(recovery).filter(~is_inherited | is_ordered | Q(pk__in=filed.filter(recovery=recovery)))
+
+
 def select_cases(recovery: Recovery) -> QuerySet[Case]:
     """Select the commune's cases in the crisis that still have their name, and have no file yet."""
     return select_listed(recovery).exclude(pk__in=recovery.files.exclude(case=None).values_list(ROOT))
@@ -245,7 +256,7 @@ def list_arrivals(recovery: Recovery) -> dict[int, datetime]:
     """Return, by case, when those who are in a shelter last checked in."""
     present = Stay.objects.filter(left_at=None, case__isnull=False).order_by("arrived_at")
     arrivals = dict(present.values_list(ROOT, "arrived_at"))
-    return {pk: arrivals[pk] for pk in select_listed(recovery).filter(pk__in=arrivals).values_list("pk", flat=True)}
+    return {pk: arrivals[pk] for pk in select_stricken(recovery).filter(pk__in=arrivals).values_list("pk", flat=True)}
 
 
 def list_departed(recovery: Recovery) -> list[VictimFile]:

@@ -19,11 +19,13 @@ def match_expired_cases() -> Q:
 
 
 def _match_needed() -> Q:
-    """An order outlasts its crisis, and its people must be told of the return."""
-    is_pending = Q(zone__ended_at=None) | Q(zone__ended_at__gt=clock.now() - NAME_RETENTION)
+    """An order outlasts its crisis, and its people must be told of the return, or still be found."""
+    is_pending = Q(zone__ended_at=None) | Q(zone__ended_at__gt=clock.now() - NAME_RETENTION) | queries.IS_STILL_SOUGHT
     ordered = Case.objects.filter(is_pending, queries.IS_NAMED, zone__created_at__gt=clock.now() - UNRESOLVED_RETENTION)
     real = ordered.filter(situation__nature__in=PUBLIC_NATURES, continued_as=None)
-    return queries.match_followed() | Q(pk__in=real.values("pk"))
+    sought = real.filter(queries.IS_STILL_SOUGHT).values("pk")
+    copies = Case.objects.filter(continued_as__in=sought).values("pk")
+    return queries.match_followed() | Q(pk__in=real.values("pk")) | Q(pk__in=copies)
 
 
 def purge_health_notes() -> int:

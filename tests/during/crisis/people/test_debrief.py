@@ -5,6 +5,7 @@ from datetime import timedelta
 from django.urls import reverse
 
 from boucle.after.lessons.debrief import emergencies, people, report
+from boucle.during.cases.actions import links
 from boucle.during.cases.models import Case
 from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import CaseAccess
@@ -12,10 +13,10 @@ from boucle.during.crisis.signals.actions import triage
 from boucle.foundation.core import clock
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.situations.models import Situation
-from tests.during.cases.cases_helpers import close
+from tests.during.cases.cases_helpers import add, close
 from tests.during.crisis.orders.evacuation_helpers import say
 from tests.during.crisis.people.ringing_helpers import receive
-from tests.during.crisis.people.town import evacuate, find, url
+from tests.during.crisis.people.town import check_in, evacuate, find, url
 from tests.factories import accounts
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main
@@ -91,3 +92,18 @@ def test_only_those_who_may_read_the_list_see_names_and_the_report_gives_numbers
     text = read_main(mayor.get(path)).text
     assert all(name in text for name in NAMES) and text.index("Grimal") < text.index("Feraud")
     assert find(crew, "Aimé").pk in CaseAccess.objects.get().case_ids
+
+
+def test_the_absent_part_of_a_family_is_not_said_to_be_warned_and_keeps_its_name(crew, mayor):
+    family = add(mayor, crew, "Famille Benali", size=5, address="3 chemin de la Court")
+    zone = evacuate(crew)
+    links.link(case=family, other=check_in(crew, "Karim", 3))
+    say(mayor, find(crew, "Camping"), "", expected=25, left=22, arrived=22, missing=0)
+    maps_actions.end_zone(zone=zone, user=crew.mayor)
+    close(crew)
+    [absent] = [each for each in people.list_unreached(crew.room) if each.case == family]
+    assert (absent.count, absent.outcome) == (2, "Sans nouvelles, alors que les autres sont partis")
+    for days, is_named in ((180, True), (731, False)):
+        with clock.freeze(clock.now() + timedelta(days=days)):
+            erasure.purge_expired()
+        assert Case.objects.filter(name__contains="Camping").exists() == is_named
