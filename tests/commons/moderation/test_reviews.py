@@ -137,6 +137,8 @@ def test_a_fiche_without_a_contact_is_archived_after_the_grace_period(db: None) 
     published(review_in=-13, contact=None)
     assert review.archive_unconfirmed() == 0
     Contribution.objects.update(review_on=clock.today() - timedelta(days=14))
+    review.send_review_requests()
+    backdate_emails(14)
     assert review.archive_unconfirmed() == 1
 
 

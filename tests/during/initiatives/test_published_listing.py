@@ -7,6 +7,7 @@ import pytest
 from django.http import QueryDict
 from django.urls import reverse
 
+from boucle.commons.moderation.actions import review
 from boucle.commons.search.lists import parser
 from boucle.during.initiatives.actions import visitors
 from boucle.during.initiatives.views import leaflet
@@ -46,3 +47,22 @@ def test_the_leaflet_gives_its_first_and_last_days(listing):
 def test_a_village_is_not_taken_for_its_foreign_namesake(listing):
     found, warnings = parser.parse_filter(QueryDict("ou=Bron"), territories.open_belgian("BE-62122"), "initiative")
     assert (found.point, len(warnings)) == (None, 1)
+
+
+def test_a_referent_gets_two_weeks_to_confirm_it_when_its_author_has_no_email(listing, client):
+    referent = accounts.referent(listing.territory, listing.theme)
+    listing.contacts.all().delete()
+    item = reverse("moderation:item", args=[listing.reference])
+    late = clock.now() + (listing.review_on - clock.today()) + timedelta(days=20)
+    for days, archived in ((0, 0), (13, 0), (15, 1)):
+        with clock.freeze(late + timedelta(days=days)):
+            review.send_review_requests()
+            assert review.archive_unconfirmed() == archived
+    email = OutgoingEmail.objects.get(dedupe__startswith="recheck:")
+    assert email.user == referent and item in str(vars(email))
+
+
+def test_its_page_for_referents_opens_with_the_way_to_decide(listing, client):
+    client.force_login(accounts.referent(listing.territory, listing.theme))
+    page = client.get(reverse("moderation:item", args=[listing.reference])).text
+    assert page.index('button--primary" href="#decision"') < page.index('id="titre"')

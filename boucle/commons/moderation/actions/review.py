@@ -4,12 +4,14 @@ from datetime import date, timedelta
 from itertools import islice
 from uuid import UUID
 
+from django.conf import settings
 from django.core import signing
 from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry, rules
@@ -60,7 +62,36 @@ def send_review_requests() -> int:
     due = list(islice(unsent, BATCH_SIZE))
     for contribution in due:
         _send_review_request(contribution)
+    for batch in _select_orphans().order_by().values_list("territory", "theme", "review_on").distinct():
+        _ask_referents(*batch)
     return len(due)
+
+
+def _select_orphans() -> QuerySet[Contribution]:
+    """Select the due fiches whose author cannot be asked, such as imported ones."""
+    due = _select_due(clock.today())
+    return due.exclude(pk__in=due.filter(messages_actions.match_emailable_author()).values("pk"))
+
+
+def _ask_referents(territory_id: int, theme_id: int | None, review_on: date | None) -> OutgoingEmail | None:
+    """Send one email for a theme's fiches of one day, and return the first that was ever sent."""
+    key = f"recheck:{territory_id}:{theme_id}:{review_on}"
+    if sent := OutgoingEmail.objects.filter(dedupe__startswith=key).order_by("created_at").first():
+        return sent
+    chain = accounts_queries.list_escalation_chain(territory_id, theme_id)
+    rows = _select_orphans().filter(territory=territory_id, theme=theme_id, review_on=review_on)
+    if not chain or not rows.exists():
+        return None
+    subject = _("Listings to confirm within two weeks: %(count)d") % {"count": rows.count()}
+    origin = settings.ORIGIN.rstrip("/")
+    links = [f"{each.title}\n{origin}{reverse('moderation:item', args=[each.reference])}" for each in rows[:BATCH_SIZE]]
+    notified = messages_actions.notify(
+        to=accounts_queries.list_assignees(chain[0].territory_id, chain[0].theme_id),
+        key=key,
+        text="\n\n".join([_("Their authors cannot be asked. Those that nobody confirms will be archived."), *links]),
+        email=messages_actions.Email(subject),
+    )
+    return next(iter(notified.emails), None)
 
 
 def compute_request_date(contribution: Contribution) -> date:
@@ -81,7 +112,7 @@ def _send_review_request(contribution: Contribution) -> OutgoingEmail | None:
 def archive_unconfirmed() -> int:
     """Archive the fiches that are still unconfirmed two weeks after their review date, and return the count.
 
-    An author who can be emailed always gets two weeks' notice, even if the server was down.
+    The author, or else the theme's referents, always get two weeks' notice, even if the server was down.
     """
     unconfirmed = [
         contribution
@@ -96,8 +127,9 @@ def archive_unconfirmed() -> int:
 
 
 def _send_notice_and_check_elapsed(contribution: Contribution) -> bool:
-    """Queue the review request if it is missing, and return whether the author's notice period is over."""
+    """Queue the review request if it is missing, and return whether its notice period is over."""
     email = _send_review_request(contribution)
+    email = email or _ask_referents(contribution.territory_id, contribution.theme_id, contribution.review_on)
     return email is None or email.created_at <= clock.now() - GRACE_PERIOD
 
 
