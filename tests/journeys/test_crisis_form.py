@@ -18,6 +18,7 @@ def test_a_call_is_recorded_with_its_state_by_keyboard_in_one_submission(page, l
     axe.assert_accessible(page)
     for words, key in ((INSIDE, "Tab"), ("", "ArrowDown"), ("", "Tab"), ("Dewez", "Tab"), ("2", "Enter")):
         page.keyboard.type(words)
+        expect(page.get_by_text("zone à évacuer")).to_be_visible()
         page.keyboard.press(key)
     expect(page.get_by_text("Consigne pour cette adresse")).to_contain_text("Évacuez maintenant")
     assert (find(crew, "Dewez").status, find(crew, "Dewez").headcount) == ("transport", 2)

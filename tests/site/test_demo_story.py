@@ -83,3 +83,9 @@ def test_the_plans_history_has_the_task_that_the_lesson_added():
     assert "Prendre la clé du gymnase dans la boîte à code" in [
         each.what for each in list_changes(plan, plan.created_at)
     ]
+
+
+@pytest.mark.usefixtures("demo", "db")
+def test_prepare_opens_with_what_to_do_even_during_the_flood(client):
+    page = client.get("/t/villeurbanne/plans/", headers={"accept-language": "fr"}).text
+    assert page.index("Que faire en cas de") < page.index('href="/plans/')

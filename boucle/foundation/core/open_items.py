@@ -33,6 +33,7 @@ class Words:
     # Returns the on-call members, who are notified instead of the nearest staff. Called only when a notification is
     # due.
     list_on_call: Callable[[], Sequence[Any]] = list
+    list_followers: Callable[[], Sequence[Any]] = list  # members off duty who took it on, and are notified too
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,7 +10,7 @@ from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Sum, When
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.cases import tally as cases_tally
-from boucle.during.cases.enums import UNSETTLED, CaseState
+from boucle.during.cases.enums import CaseState
 from boucle.during.cases.tally import Tally
 from boucle.during.crisis.enums import Direction, ZoneKind
 from boucle.during.crisis.models import LogEntry, Room, Shelter, SituationReport, Stay, Zone
@@ -59,7 +59,7 @@ class Counts:
 
     @property
     def unsettled(self) -> str:
-        return figures.describe_states(self.tally, UNSETTLED)
+        return figures.describe_unsettled(self.tally)
 
     @property
     def doubt(self) -> str:

@@ -35,9 +35,8 @@ def operational_map(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     posted = outage_form if is_outage else form
 
     def save(_data: dict[str, Any]) -> Zone:
-        is_public = "publish" in request.POST
         zone = actions.create_zone(
-            room=room, user=ctx.user, draft=posted.build_draft(), is_public=is_public, role=ctx.role
+            room=room, user=ctx.user, draft=posted.build_draft(), is_public="publish" in request.POST, role=ctx.role
         )
         for warning in form.warnings:
             messages.warning(request, warning)

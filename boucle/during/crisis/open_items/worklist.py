@@ -37,6 +37,7 @@ class TabCounts:
     ongoing: int
     tasks: int
     emergencies: ScopedCount
+    urgent_ongoing: int  # rows
 
 
 def select_items(situation: Situation | None = None, user: accounts_queries.AnyUser | None = None) -> QuerySet[Item]:
@@ -197,9 +198,12 @@ def _count_in_crisis(situation_id: int, territory_id: int | None, *, now: dateti
 def _build_counts(situation_id: int | None, now: datetime) -> dict[str, Count]:
     is_other = match_other_situations("situation", situation_id) if situation_id else NO_ROWS
     counts = {tab.name: Count("pk", filter=_match_tab(tab, now)) for tab in Tab}
+    if situation_id:  # that tab leads to the crisis's board, which also has the tasks that answer a signal
+        counts[Tab.TASKS.name] = Count("pk", filter=Q(kind="task", situation=situation_id))
+    counts["urgent_ongoing"] = Count("pk", filter=_match_tab(Tab.ONGOING, now) & Q(is_urgent=True))
     return counts | {"urgent": Count("pk", filter=IS_EMERGENCY), "other": Count("pk", filter=IS_EMERGENCY & is_other)}
 
 
 def _read_counts(counts: dict[str, int]) -> TabCounts:
     emergencies = ScopedCount(counts["urgent"] - counts["other"], counts["other"])
-    return TabCounts(counts["WAITING"], counts["ONGOING"], counts["TASKS"], emergencies)
+    return TabCounts(counts["WAITING"], counts["ONGOING"], counts["TASKS"], emergencies, counts["urgent_ongoing"])

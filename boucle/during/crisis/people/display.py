@@ -109,7 +109,9 @@ class Row:
         is_in_two_places = 0 < sheltered < case.headcount == case.counts["left"]
         if not is_in_two_places or case.status in engine.GRAVITY:
             return f"({case.place})"
-        places = (format_share(_("in a shelter"), sheltered), format_share(case.place, case.headcount - sheltered))
+        # A site's headcount does not say where its people have arrived.
+        where = get_label(CaseStatus.ARRIVED).lower() if case.kind == CaseKind.SITE else _("in a shelter")
+        places = (format_share(where, sheltered), format_share(case.place, case.headcount - sheltered))
         return f"({', '.join(places)})"
 
     @property

@@ -8,7 +8,7 @@ from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
 
-from boucle.during.cases.enums import CaseState, CaseStatus
+from boucle.during.cases.enums import UNSETTLED, CaseState, CaseStatus
 from boucle.during.cases.tally import Tally
 from boucle.during.crisis.people.display import TONES, format_share
 from boucle.foundation.core import clock
@@ -84,6 +84,12 @@ def describe_states(tally: Tally, states: tuple[CaseState, ...]) -> str:
     return join_notes(*(format_share(each.label, format_state(tally, each)) for each in states if tally.states[each]))
 
 
+def describe_unsettled(tally: Tally) -> str:
+    """The missing are among those to rescue, and must not read as further people."""
+    rescue = ", ".join(filter(None, [describe_states(tally, (CaseState.RESCUE,)), _format_missing(tally)]))
+    return join_notes(rescue, describe_states(tally, tuple(each for each in UNSETTLED if each != CaseState.RESCUE)))
+
+
 def describe_safe(tally: Tally) -> str:
     """Say how many people are safe, and how far that can be trusted."""
     if not tally.total:
@@ -109,12 +115,11 @@ def join_notes(*notes: str) -> str:
 
 
 def _list_notes(tally: Tally) -> dict[CaseState, list[str]]:
-    missing = tally.count(CaseStatus.MISSING)
     deceased = tally.count(CaseStatus.DECEASED)
     doors = tally.open_addresses
     return {
         CaseState.RESCUE: [
-            _fill(ngettext("%(count)d of them missing", "%(count)d of them missing", missing), missing),
+            _format_missing(tally),
             _format_rows(tally.rows[CaseState.RESCUE]),
         ],
         CaseState.TRANSPORT: [_format_rows(tally.rows[CaseState.TRANSPORT])],
@@ -126,8 +131,14 @@ def _list_notes(tally: Tally) -> dict[CaseState, list[str]]:
     }
 
 
+def _format_missing(tally: Tally) -> str:
+    count = tally.count(CaseStatus.MISSING)
+    return _fill(ngettext("%(count)d of them missing", "%(count)d of them missing", count), count)
+
+
 def _format_repeated(count: int) -> str:
-    return _fill(_("%(count)d of them perhaps listed twice"), count)
+    """A duplicate may be in either of two states, so their counts may add up to more than the total."""
+    return _fill(_("up to %(count)d of them perhaps listed twice"), count)
 
 
 def _format_rows(count: int) -> str:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy
 
 from boucle.before.plans.activation.forms import NATURE_CHOICES
 from boucle.before.plans.models import Scenario
+from boucle.before.town.records.numbers import find_hall_number
 from boucle.commons.moderation.forms import CloseForm, IdSetField
 from boucle.during.crisis.open_items.duplicate_crises import select_mergeable
 from boucle.during.crisis.workspace.actions.closure import ClosingChoices
@@ -105,7 +106,12 @@ class StartForm(forms.Form):
         help_text=gettext_lazy("Empty: now. Deadlines in minutes count from this time."),
         required=False,
     )
-    phone = PhoneField(label=gettext_lazy("Town hall’s number, shown to residents"), required=False, allows_short=True)
+    phone = PhoneField(
+        label=gettext_lazy("Town hall’s number, shown to residents"),
+        help_text=gettext_lazy("Give the real one, even for an exercise: it stays on the site."),
+        required=False,
+        allows_short=True,
+    )
     distinct_from = forms.IntegerField(required=False, widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, territory: Territory, scenarios: list[Scenario], **options: Any) -> None:
@@ -134,6 +140,8 @@ class StartForm(forms.Form):
         self.phone_country = territory.country
         if find_help_phone(territory):
             del self.fields["phone"]
+        elif hall := find_hall_number(territory):
+            _name, self.fields["phone"].initial = hall
 
     def set_choices(self, name: str, choices: list[Any]) -> None:
         field = self.fields[name]

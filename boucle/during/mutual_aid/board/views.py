@@ -142,11 +142,7 @@ def need_detail(request: MemberRequest, reference: str) -> HttpResponseBase:
 
 
 def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[str, object]:
-    """Build the context of a need's staff page.
-
-    Contact details are included if the user asks for them, or if the need is an emergency or has a reported match. Each
-    such access is logged.
-    """
+    """Contact details are included, and logged, on request, in an emergency, or if a match is reported."""
     sensitivities = list_sensitivities(need)
     reference = need.contribution.reference
     ticked = [each.value for each in sensitivities] or ([] if need.are_sensitivities_unknown else [NOT_SENSITIVE])
@@ -172,6 +168,7 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
         "sensitivities_form": SensitivitiesForm(initial={"cares": ticked}),
         "required_trust": get_required_trust(need),
         "is_text_withheld": active_match is not None and disclosure.is_text_withheld(active_match),
+        "sees_board": accounts_rules.can(user, Right.SEE, territory_id=need.contribution.territory_id, theme_id=None),
         "may_claim": need.owner != user or get_unattended_since(need) is not None,
         "command_url": f"{reverse('mutual_aid:need_command', args=[reference])}?seen={len(need.danger_text)}",
     }

@@ -1,6 +1,7 @@
 """The open items of mutual aid: requests for help, reported problems, messages and callbacks."""
 
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any
 
 from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, Subquery
@@ -18,6 +19,9 @@ from boucle.during.mutual_aid.models.needs import URGENT_DEADLINE, is_danger_dec
 from boucle.during.mutual_aid.models.notifications import MAX_UNANSWERED_CALLBACKS
 from boucle.during.mutual_aid.queries import callbacks, needs
 from boucle.during.mutual_aid.queries.needs import DEADLINE_WARNING, SNOOZE
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import Words
 from boucle.foundation.lifecycle.enums import Origin
@@ -132,7 +136,23 @@ def _describe(need: Need, status: str, due_at: datetime | None = None, *, text: 
         url=reverse("mutual_aid:dispatch", args=[row.reference]),
         owner=str(need.owner or ""),
         due_at=due_at,
+        list_followers=lambda: [need.owner] if _is_followed_by_referent(need) else [],
     )
+
+
+def _is_followed_by_referent(need: Need) -> bool:
+    """A theme's referent has no list of open items, and is never on duty."""
+    if need.owner is None:
+        return False
+    row = need.contribution
+    can_see = partial(accounts_rules.can, need.owner, Right.SEE, territory_id=row.territory_id)
+    return not can_see(theme_id=None) and can_see(theme_id=row.theme_id)
+
+
+def list_followed(referent: User) -> list[Words]:
+    owned = Need.objects.filter(needs.UNRESOLVED_NEED, owner=referent).select_related("contribution", "owner")
+    followed = filter(_is_followed_by_referent, owned.order_by("due_at"))
+    return [_describe(need, _format_need_status(need)) for need in followed]
 
 
 def _declare_reports() -> Kind:

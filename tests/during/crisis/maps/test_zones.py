@@ -239,8 +239,9 @@ def test_a_zone_is_drawn_on_a_phone(page, client, crew, live_server):
     expect(page.locator(".leaflet-container .zone.flood")).to_be_visible()
     page.get_by_role("checkbox", name="Zone inondée").uncheck()
     expect(page.locator(".leaflet-container :is(.zone.flood, .spot-flood)")).to_have_count(0)
-    page.get_by_role("button", name="Tracer sur la carte").click()
-    expect(page.get_by_role("button", name="Publier et voir")).to_be_visible()
+    expect(page.get_by_role("button", name="Tracer sur la carte")).to_be_hidden()
+    page.get_by_role("link", name="Fermer une route ou une zone").click()
+    expect(page.get_by_role("button", name="Tracer sur la carte")).to_be_visible()
 
 
 @pytest.mark.parametrize("kind", ["road", "flood"])

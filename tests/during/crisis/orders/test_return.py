@@ -109,7 +109,7 @@ def test_a_site_is_not_shown_in_the_shelter_that_it_left(crew, mayor, evacuation
     say(mayor, find(crew, "Ehpad"), "left", place=said)
     links.link(case=town.check_in(crew, "Résidents", 62), other=find(crew, "Ehpad"))
     order_return(crew)
-    assert "62 sur 62 en centre d’accueil" in open_not_home(mayor, crew).get("row", "Ehpad").text
+    assert "arrivés : 62 sur 62" in open_not_home(mayor, crew).get("row", "Ehpad").text
     check_out(mayor, crew)
     assert (read_status(crew, "Ehpad"), tally(crew).safe) == ("En sécurité, parti", 62)
 

@@ -4,6 +4,8 @@ import pytest
 from django.urls import reverse
 
 from boucle.during.cases.models import Case
+from boucle.during.crisis.people import figures
+from tests.during.cases.cases_helpers import add
 from tests.during.crisis.orders.evacuation_helpers import say
 from tests.during.crisis.people.town import evacuate, find, tally, url
 from tests.factories import accounts
@@ -67,3 +69,38 @@ def test_a_streets_visits_are_explained_by_the_overviews_doors(crew, mayor):
     assert tally(crew).open_addresses == 2
     page = read_main(get(mayor, crew, "field_staff"))
     assert "visites restantes : 3 sur 3 (portes à vérifier : 2, foyers ou sites : 1)" in page.text
+
+
+def test_a_case_opened_from_the_queue_leads_back_to_it(crew, mayor, odile):
+    queue, paul = reverse("crisis:signals", args=[crew.room.pk]), find(crew, "Paul")
+    assert url(odile, "party_team") in mayor.get(queue).text
+    assert "from_queue" in mayor.get(url(paul), headers={"referer": f"http://testserver{queue}?page=1"}).text
+    assert "from_queue" not in mayor.get(url(paul)).text
+    assert mayor.post(url(paul), {"status": "well", "source": "call", "from_queue": "1"}).url == queue
+
+
+def test_the_counts_say_where_an_emergency_and_its_task_went(crew, mayor, odile):
+    mayor.post(url(odile, "party_team"), {"title": "Aller la chercher", "to": "Navette"})
+    page = read_main(get(mayor, crew, "board"))
+    assert "1 urgence (dont 1 en cours)" in page.text
+    tasks = get(mayor, crew, "tasks")
+    assert read_main(tasks).get("link", "Actions du plan 1") and "Aller la chercher" in tasks.text
+    assert '<progress value="0" max="1"' in tasks.text
+
+
+def test_the_missing_do_not_read_as_further_people(crew, mayor):
+    add(mayor, crew, "Famille Petit", "missing", size=3)
+    assert " ".join(figures.describe_unsettled(tally(crew)).split()) == "À secourir : 3, dont 3 disparus"
+
+
+def test_duplicates_in_two_states_are_given_as_upper_bounds(crew, mayor):
+    add(mayor, crew, "Famille Petit", "help", size=2)
+    add(mayor, crew, "Famille Petit", "transport", size=2)
+    assert tally(crew).repeated == 2
+    assert read_main(get(mayor, crew, "board")).text.count("dont jusqu’à 2") == 2
+
+
+def test_an_address_stays_in_its_column_when_the_name_is_not_known(crew, mayor, odile):
+    Case.objects.filter(pk=odile.pk).update(name="")
+    row = read_main(get(mayor, crew, "people")).get("row", "Nom inconnu")
+    assert row.node.xpath("td")[1].text_content() == odile.full_address

@@ -47,7 +47,8 @@ def test_a_site_is_in_the_tab_of_each_state_that_its_people_are_in(crew, mayor, 
     mayor.post(url(find(crew, "Camping")), {"expected": 240, "left": 230, "arrived": 0, "missing": 2})
     tabs = open_tab(mayor, crew, "").get("navigation", "Vues").names("link")
     assert tabs[:4] == ["Toutes", "À secourir 2", "À transporter 63", "Sans nouvelles 9"]
-    assert tabs[4:] == ["Reste sur place", "Victime", "En sécurité 230", "Portes 4"]
+    assert tabs[4:] == ["Reste sur place", "Victime", "En sécurité 230"]
+    assert open_tab(mayor, crew, "").get("link", "Portes 4")
     for state in ("rescue", "no_news", "safe"):
         row = open_tab(mayor, crew, state).get("row", "Camping")
         assert "À secourir, disparu : 2 · Sans nouvelles : 8 · En sécurité : 230" in row.text

@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Role
+from boucle.before.town.records.numbers import find_hall_number
 from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.models import Shelter, Signal, Stay, Zone
 from boucle.during.crisis.open_items.queries import list_open_items
@@ -17,19 +18,21 @@ from boucle.during.crisis.shelters.queries import list_unopened_refuges
 from boucle.during.crisis.signals.actions import ingest, triage
 from boucle.during.crisis.teams.actions import members
 from boucle.during.crisis.teams.engine import Act, matches
+from boucle.during.crisis.workspace.actions import start
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.enums import Outcome
-from boucle.during.mutual_aid.models import RegisterAccess, RegisteredPerson
+from boucle.during.mutual_aid.models import HelpRules, RegisterAccess, RegisteredPerson
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.server.templatetags.deliveries import task_deliveries
+from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.queries import build_contact_path
 from tests import scenes
 from tests.during.crisis.shelters.shelters_helpers import arrive, open_typed
-from tests.factories import plan_active, plan_entries, plans, rooms
+from tests.factories import accounts, plan_active, plan_entries, plans, rooms, territories
 from tests.factories.lesson_pages import client_for
 
 
@@ -213,3 +216,14 @@ def test_the_activation_s_email_does_not_count_as_sent_for_a_later_task(crew):
     task = tasks_actions.create_task(territory=plan.territory, draft=draft, by=None, situation=situation)
     tasks_actions.assign_to_contact(tasks=[task], contact=person.contact)
     assert task_deliveries(task, crew.mayor)["emails"] == []
+
+
+def test_the_town_halls_number_is_typed_once_for_crises_and_for_the_plan(db):
+    place = territories.open_belgian("BE-61024")
+    draft = start.CrisisDraft("Exercice", Nature.EXERCISE, uuid4(), phone="086 38 80 50")
+    user = accounts.coordinator(place)
+    start.start_crisis(territory=place, user=user, draft=draft)
+    assert find_hall_number(place)[1] == "086 38 80 50"
+    HelpRules.objects.all().delete()
+    page = client_for(user).get(f"/t/{place.slug}/crisis/new/").text
+    assert 'value="086 38 80 50"' in page and "même pour un exercice" in page

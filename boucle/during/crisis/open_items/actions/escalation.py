@@ -19,6 +19,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.models import Escalation
 from boucle.during.crisis.open_items import duty, queries, ranking, ringing
+from boucle.during.crisis.open_items.worklist import list_visible_territory_ids
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, sms
@@ -159,6 +160,7 @@ def _notify_staff(due: list[DueItem], *, wakes: bool) -> dict[str, datetime]:
         audience = ringing.choose_audience(item, each.round, load_duty(item.territory_id), can_ring)
         ready = [user for user in audience.users if wakes or find_next_digest(user, item.is_urgent) <= clock.now()]
         if ready or not audience.users:
+            ready += [user for user in item.list_followers() if user not in ready]
             handled.append((each, replace(audience, users=ready)))
         else:
             waits[item.key] = min(find_next_digest(user, item.is_urgent) for user in audience.users)
@@ -243,6 +245,7 @@ def _notify_member(user: User, due: list[DueItem], *, wakes: bool) -> messages_a
     """Titles are left out of both messages, because they may contain names and addresses."""
     # This key prevents a duplicate if two workers find the same items.
     rounds = " ".join(f"{item.key}/{item.unattended_since}/{round_}" for _label, item, round_ in due)
+    whole_list = reverse("crisis:open_items" if list_visible_territory_ids(user) else "moderation:queue")
     context = {
         "count": len(due),
         # The email may arrive late after a mail outage.
@@ -254,14 +257,14 @@ def _notify_member(user: User, due: list[DueItem], *, wakes: bool) -> messages_a
             {"label": label, "status": item.status, "is_urgent": item.is_urgent, "path": item.url}
             for label, item, _round in due[:MAX_LINKS]
         ],
-        "path": reverse("crisis:open_items"),
+        "path": whole_list,
     }
     return messages_actions.notify(
         to=[user],
         key=(DANGER_KEY if wakes else DIGEST_KEY) + hashlib.sha256(rounds.encode()).hexdigest()[:40],
         territory=Territory.objects.get(pk=due[0].item.territory_id),
         text=sms.compose_message([_("URGENT"), *_summarize_items(due)]) if wakes else "",
-        path=due[0].item.url if len(due) == 1 else reverse("crisis:open_items"),
+        path=due[0].item.url if len(due) == 1 else whole_list,
         email=messages_actions.Email(template=Template.OPEN_ITEMS, context=context),
         is_urgent=wakes,
     )

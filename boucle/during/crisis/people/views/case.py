@@ -46,6 +46,7 @@ def case_detail(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponse
         return _redirect_after(request, ctx, saved, "")
     is_calling = "calling" in request.GET
     context = {"form": form, "counts": counts, **_build_context(ctx, case)}
+    context["is_from_queue"] = _is_from_queue(request, ctx)
     context["shows_form"] = is_calling or data is not None
     context["save_label"] = _("Save, and go to the next call") if is_calling else ""
     status = form_pages.get_form_status(counts if has_counts else form)
@@ -74,7 +75,15 @@ def _redirect_after(request: HttpRequest, ctx: RoomContext, case: Case, asked: s
     messages.success(request, _("Saved: %(name)s.") % {"name": display.Row(case).title})
     if case.status in engine.EMERGENCIES or case.kind == CaseKind.SITE:
         return redirect(url)
-    return redirect_to_next_call(request, ctx) if "calling" in request.GET else redirect("crisis:people", ctx.room.pk)
+    if "calling" in request.GET:
+        return redirect_to_next_call(request, ctx)
+    return redirect("crisis:signals" if _is_from_queue(request, ctx) else "crisis:people", ctx.room.pk)
+
+
+def _is_from_queue(request: HttpRequest, ctx: RoomContext) -> bool:
+    """Whoever works down the open items goes back to them."""
+    previous = request.headers.get("Referer", "").partition("?")[0]
+    return "from_queue" in request.POST or previous.endswith(reverse("crisis:signals", args=[ctx.room.pk]))
 
 
 def _says_who(row: Case) -> bool:

@@ -5,12 +5,16 @@ from datetime import timedelta
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.crisis.models import Shelter
+from boucle.during.crisis.alerts.proposals import list_orders
+from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps.areas import build_zone_area
+from boucle.during.crisis.models import Room, Shelter
 from boucle.during.crisis.people import picker
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.shelters.queries import select_expected, select_offered
@@ -20,7 +24,12 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import page_cache, text
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses.reader import read_address
 
+ORDER_LABELS = {
+    ZoneKind.EVACUATED: gettext_lazy("This address is in the zone to evacuate"),
+    ZoneKind.CONFINED: gettext_lazy("This address is under an order to stay indoors"),
+}
 MAX_FIELDS, MAX_TYPED = 4, 200
 SAME_COPY = timedelta(hours=12)  # a device renews its copy every minute, and each entry lists every case
 
@@ -59,7 +68,10 @@ def _answer(request: HttpRequest, situation: Situation, user: User | None, desk:
         typed = [text.clean_line(each[:MAX_TYPED]) for each in request.POST.getlist("typed")[:MAX_FIELDS]]
         found = picker.search(offered, typed)
         access.log_access(situation=situation, cases=found, user=user, team=team)
-        return JsonResponse({"offers": [picker.describe(case, is_by_link=is_by_link) for case in found]})
+        order = "" if desk else _describe_order(situation, request.POST.get("address", ""))
+        return JsonResponse(
+            {"offers": [picker.describe(case, is_by_link=is_by_link) for case in found], "order": order}
+        )
     cases = list(offered)
     aliases = picker.list_aliases(offered)
     reader = site_gettext("Offline copy: %(reader)s") % {"reader": user or team}
@@ -67,3 +79,18 @@ def _answer(request: HttpRequest, situation: Situation, user: User | None, desk:
     offers = [picker.describe(case, is_by_link=is_by_link, aliases=aliases[case.pk]) for case in cases]
     title = _("Names to offer without a network")
     return render(request, "crisis/people/offers.html", {"title": title, "situation": situation, "offers": offers})
+
+
+def _describe_order(situation: Situation, words: str) -> str:
+    """Say what a caller at this address must do, while they are still on the line."""
+    if not (words := text.clean_line(words[:MAX_TYPED])):
+        return ""
+    room = Room.objects.get(situation=situation)
+    home = read_address(words, situation.territory)
+    for kind, label in ORDER_LABELS.items():
+        verdicts = {build_zone_area(zone).contains(home) for zone in list_orders(room, kind)}
+        if True in verdicts:
+            return str(label)
+        if None in verdicts:
+            return _("This address may be under an order: check it")
+    return ""

@@ -11,6 +11,7 @@
   const toOffer = ([id, name, aliases, address, phones, status, tone, seenAt, heads, awaited]) =>
     ({ id, name, aliases, address, phones, status, tone, seenAt, heads, awaited });
   const findBox = target => target.closest("form")?.querySelector("[data-picker]");
+  const findOrderNote = box => box.form.querySelector("[data-order-note]");
   const listFields = (box, names) => names.split(" ").filter(Boolean).map(name => box.form.elements.namedItem(name));
   const listWatched = box => listFields(box, box.dataset.watched);
   const listRadios = box => [...box.querySelectorAll("[data-offers] input")];
@@ -18,8 +19,17 @@
   async function askServer(box, typed) {
     const body = new URLSearchParams(typed.map(value => ["typed", value]));
     body.append("csrfmiddlewaretoken", box.form.elements.csrfmiddlewaretoken.value);
+    const address = findOrderNote(box) ? box.form.elements.address.value : "";
+    body.append("address", address);
     const response = await fetch(box.dataset.picker, { method: "POST", body, signal: AbortSignal.timeout?.(TIMEOUT) });
-    return (await response.json()).offers.map(toOffer);
+    const { offers, order } = await response.json();
+    if (address && address === box.form.elements.address.value) showOrder(box, order);
+    return offers.map(toOffer);
+  }
+
+  function showOrder(box, order) {
+    const note = findOrderNote(box);
+    if (note) Object.assign(note, { textContent: order, hidden: !order });
   }
 
   async function searchCopy(box, typed) {
@@ -93,6 +103,7 @@
   document.addEventListener("input", ({ target }) => {
     const box = findBox(target);
     if (!box || !listWatched(box).includes(target)) return;
+    if (target.name === "address") showOrder(box, "");
     clearTimeout(timer);
     timer = setTimeout(search, PAUSE, box);
   });
@@ -102,6 +113,8 @@
     if (box && target === box.form) search(box); // the outbox has restored a rejected form
     if (!box || target.name !== "case") return;
     fill(box, shown.get(target));
+    showOrder(box, "");
+    if (findOrderNote(box)) askServer(box, []).catch(() => {}); // the pick may have changed the address
     noteShown(box);
   });
 
@@ -113,6 +126,7 @@
     filled.clear();
     box.querySelector("[data-offers]").replaceChildren();
     show(box, []);
+    showOrder(box, "");
     noteShown(box);
   });
 

@@ -4,7 +4,7 @@
   const holder = document.getElementById('zone-map');
   const form = document.getElementById('zone-form');
   const data = holder.dataset;
-  const OVERLAP = 16; // pixels
+  const OVERLAP = 26; // pixels
   const layers = new Map(); // by key of the legend
   window.boucleMap(holder, document.getElementById('zone-drawing'), show, () => {});
 
@@ -68,6 +68,7 @@
         const at = project(marker), key = marker.getElement().firstChild;
         const top = visible.find(other => other.at.distanceTo(at) < OVERLAP);
         delete key.dataset.count;
+        marker.setOpacity(top ? 0 : 1);
         if (top) top.key.dataset.count = Number(top.key.dataset.count || 1) + 1;
         else visible.push({ at, key });
       }
@@ -90,9 +91,9 @@
     const button = add('bottomleft', data.draw, () => {
       const wasBusy = field.value || map.pm.globalDrawModeEnabled();
       field.value = '';
-      form.classList.remove('panel');
       reset(!wasBusy);
     });
+    button.classList.add('draws');
 
     function edit(layer) {
       drawn = layer;

@@ -1,15 +1,23 @@
 """Start a crisis in one transaction: create its situation, room and tasks, and call in the crisis team."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from uuid import UUID
 
+from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
 
 from boucle.before.plans.activation import instructions
 from boucle.before.plans.activation.actions import activations
+from boucle.before.plans.entries import types
+from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Scenario
+from boucle.before.town.enums import Content
+from boucle.before.town.records import queries as records_queries
+from boucle.before.town.records.actions import editing
+from boucle.before.town.records.sets import TownEntries
 from boucle.commons.moderation.actions import situation as moderation_situation
 from boucle.during.crisis.workspace import queries
 from boucle.during.mutual_aid.policy.actions import set_help_phone
@@ -17,9 +25,11 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, form_keys
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation, Template
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 END_REVIEW_DELAY = timedelta(days=7)
@@ -75,11 +85,25 @@ def start_crisis(*, territory: Territory, user: User, draft: CrisisDraft) -> Sit
     )
     if draft.phone:
         set_help_phone(territory=place, phone=draft.phone)
+        _record_town_hall(place, user, draft.phone)
     situation.communes.set(each for each in draft.communes if territories_queries.is_within(each.pk, place.pk))
     activations.activate_cell(
         situation=situation, scenario=draft.scenario, user=user, start=draft.starts_at or clock.now(), plays_alone=True
     )
     return situation
+
+
+def _record_town_hall(town: Territory, user: User, phone: str) -> None:
+    """Give the plan and the leaflet the number too. A refusal must not stop the crisis from starting."""
+    if town.level != Level.COMMUNE or records_queries.find_town_hall(town):
+        return
+    directory = TownEntries(town, types.BY_CONTENT[Content.DIRECTORY])
+    name = model_text.load(town.country.lower())["services"]["hall"]
+    with suppress(PermissionDenied, NotAllowedError, ValidationError), transaction.atomic():
+        if blank := directory.select().filter(function=name).first():
+            editing.update_entry(entry_set=directory, entry=blank, user=user, fields={"public_phone": phone})
+        else:
+            editing.add_entry(entry_set=directory, user=user, fields={"function": name, "public_phone": phone})
 
 
 def can_join(user: User, situation: Situation) -> bool:

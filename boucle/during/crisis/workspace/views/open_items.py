@@ -31,6 +31,7 @@ from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.views import pages as signals_pages
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view, staff_view
+from boucle.during.mutual_aid.queries.open_items import list_followed
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
@@ -160,7 +161,9 @@ def load_inbox(user: Any) -> dict[str, Any]:
     """Return the staff home's crises, its gravest open items and its first fiches to moderate."""
     items = worklist.select_items(user=user)
     waiting = moderation_queue.build_queue(user, moderation_enums.Tab.MINE).order
-    return _load_situations(user) | {
+    context = _load_situations(user)
+    return context | {
+        "followed": [] if context["sees_everything"] else list_followed(user),
         "counts": worklist.count_tabs(items, None),
         "rows": readings.name_people(worklist.list_rows(items, None, limit=INBOX_ITEMS, user=user), user),
         "entries": moderation_queue.list_queue_entries(waiting[:INBOX_FICHES], user),
