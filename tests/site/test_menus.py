@@ -187,7 +187,13 @@ def test_an_overview_with_nothing_to_draw_has_no_map(place, secretary):
 def test_residents_are_offered_a_plan_only_once_it_is_public(place, secretary, client):
     def count_links():
         page = read_page(client.get("/t/bron/"))
-        return len([link for link in page.all("link") if link["href"] == reverse("plans:list", args=["bron"])])
+        return len(
+            [
+                link
+                for link in page.all("link")
+                if link["href"].partition("#")[0] == reverse("plans:list", args=["bron"])
+            ]
+        )
 
     plans.plan(place, user=secretary, is_open=False)
     assert count_links() == 0

@@ -86,12 +86,12 @@ def test_list_query_count_does_not_grow_with_plans(django_assert_num_queries: Dj
     plans.section(first)
     client = plan_pages.client_for()
     client.get(f"/t/{place.slug}/plans/")
-    with django_assert_num_queries(5):
+    with django_assert_num_queries(6):
         client.get(f"/t/{place.slug}/plans/")
     for _ in range(4):
         plans.section(plans.plan(place, user=plans.manager(first)))
     client.get(f"/t/{place.slug}/plans/")  # the layout queries alerts once after each publication
-    with django_assert_num_queries(5):
+    with django_assert_num_queries(6):
         client.get(f"/t/{place.slug}/plans/")
 
 

@@ -121,7 +121,7 @@ def test_the_safe_count_takes_the_lower_reading_until_somebody_answers(crew, may
     assert (tally(crew).safe, tally(crew).in_doubt, tally(crew).evacuated) == (136, 96, 136)
     assert sum(tally(crew).states.values()) == tally(crew).total
     assert "doublon est possible : 96" in read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]))).text
-    assert "dont 96 en doublon possible" in mayor.get(reverse("crisis:board", args=[crew.room.pk])).text
+    assert "dont jusqu’à 96 en doublon possible" in mayor.get(reverse("crisis:board", args=[crew.room.pk])).text
     mayor.post(url(stay, "party_unlink"), {"other": find(crew, "Camping").pk})
     assert (tally(crew).safe, tally(crew).in_doubt) == (232, 0)
 

@@ -65,4 +65,4 @@ def test_a_referent_gets_two_weeks_to_confirm_it_when_its_author_has_no_email(li
 def test_its_page_for_referents_opens_with_the_way_to_decide(listing, client):
     client.force_login(accounts.referent(listing.territory, listing.theme))
     page = client.get(reverse("moderation:item", args=[listing.reference])).text
-    assert page.index('button--primary" href="#decision"') < page.index('id="titre"')
+    assert page.index('class="button" href="#decision"') < page.index('id="titre"')

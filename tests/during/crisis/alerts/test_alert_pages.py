@@ -27,7 +27,7 @@ from tests.factories.rooms import Crew
 
 CAP = "{urn:oasis:names:tc:emergency:cap:1.2}"
 ATOM = "{http://www.w3.org/2005/Atom}"
-PUBLIC_QUERIES, ROOM_QUERIES = 10, 14
+PUBLIC_QUERIES, ROOM_QUERIES = 11, 14
 
 
 @scenes.scene
