@@ -1,5 +1,7 @@
 """What residents do. Each starts from a home page, and follows its links."""
 
+from boucle.during.crisis.group import transfers
+from boucle.during.mutual_aid.models import SmsReply
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Incoming
 from tests.town.world import Call, Household, Town
@@ -46,6 +48,11 @@ def send_sms(town: Town, household: Household) -> None:
     text = _write(town, household, "sends an SMS", "phone", {})
     receive.record_events([Incoming(household.phone, text, gateway_id=text)])
     receive.dispatch_incoming()
+    if reply := SmsReply.objects.filter(text=text).first():  # it joins their open request, which the checks follow
+        word = town.calls.pop().word
+        held = transfers.describe(reply.need)
+        assert reply.need.attention_at, f"{word} calls nobody’s attention."
+        assert word in town.secretaries[held.territory].get(held.url).text, f"{word} is not on its request."
 
 
 def act(town: Town) -> None:

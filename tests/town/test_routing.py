@@ -252,3 +252,14 @@ def test_an_address_in_another_commune_signs_up_for_that_commune_s_alerts(town):
     form = visitor.get("/t/lecques/alerts/sign-up/")
     visitor.submit(form, "destination", destination="roux@example.org", address="7 rue du Pont, Salinelles")
     assert AlertSubscriber.objects.get().territory.name == "Salinelles"
+
+
+def test_a_new_room_is_offered_the_emergency_that_its_group_closed_on(town):
+    household = town.households[3]
+    staff.start_crisis(town, town.group)
+    address = f"{household.address}, {household.commune.name}"
+    residents.ask_for_transport(town, household, page="group", address=address)
+    staff.close_crisis(town, town.group)
+    crisis = staff.start_crisis(town, household.commune)
+    staff.answer(town, transfers.select_waiting().get(), "accepted")
+    assert Case.objects.get(name=household.name).situation == crisis

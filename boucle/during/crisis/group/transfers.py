@@ -104,7 +104,9 @@ def list_held_by_group(place: Territory) -> list[Item]:
         owner=None,
     )
     cases = Case.objects.filter(
-        situation__in=Situation.objects.running().public().filter(territory__in=groups),
+        Q(situation__closed_at=None) | cases_queries.IN_EMERGENCY,  # which outlasts its crisis
+        situation__in=Situation.objects.public().filter(territory__in=groups),
+        continued_as=None,
         key__startswith="self:",
         status__in=cases_engine.GRAVE,
     )
