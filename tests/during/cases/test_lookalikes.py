@@ -52,6 +52,7 @@ def test_of_two_namesakes_the_one_at_the_same_address_comes_first():
         ([(1, None, False, False, 0), (2, 1, False, False, 3)], 0),
         ([(1, None, False, True, 0), (2, 1, False, False, 3)], 3),
         ([(1, None, True, True, 5), (2, 1, False, False, 4), (3, 1, False, False, 4)], 5),
+        ([(1, None, True, False, 0), (2, 1, False, False, 4), (3, 2, False, False, 4)], 4),
     ],
 )
 def test_the_lower_reading(entries, in_doubt):

@@ -51,9 +51,12 @@ def count_repeated(group: Sequence[Entry], statuses: Collection[str]) -> int:
 
 def count_once(group: Sequence[Entry], count: Callable[[Entry], int]) -> int:
     """Copies of a household are its largest. Households that come from a site are different parts of it."""
-    sites = [count(entry) for entry in group if entry.is_site]
-    others = [count(entry) for entry in group if not entry.is_site]
-    return max(*sites, sum(others)) if sites else max(others)
+    sites = {entry.id: count(entry) for entry in group if entry.is_site}
+    if not sites:
+        return max(map(count, group))
+    others = [entry for entry in group if not entry.is_site]
+    apart = [entry._replace(similar_to=None) if entry.similar_to in sites else entry for entry in others]
+    return max(*sites.values(), sum(max(map(count, copies)) for copies in group_lookalikes(apart)))
 
 
 def group_lookalikes(entries: Sequence[Entry]) -> list[list[Entry]]:
