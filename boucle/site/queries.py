@@ -125,6 +125,10 @@ def list_risks(territory: Territory) -> Sequence[Risk]:
     return [risks[0] for rank, risks in enumerate(groups) if rank < MAX_RISKS or hazards.is_official(risks)]
 
 
+def list_advice(territory: Territory) -> list[tuple[Risk, hazards.Advice]]:
+    return [(risk, hazards.get_advice(risk.hazard)) for risk in list_risks(territory)]
+
+
 class PublicContent(NamedTuple):
     has_plan: bool
     notebooks: dict[str, str]  # slugs, by preset

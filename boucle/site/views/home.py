@@ -8,7 +8,6 @@ from django.views.decorators.http import require_safe
 
 from boucle.after.library.models import Notebook
 from boucle.after.library.notebooks.queries import list_notebooks
-from boucle.before.plans import hazards
 from boucle.commons.search.counts import queries as counts_queries
 from boucle.during.crisis.alerts import banner, first_screen, public_map
 from boucle.during.crisis.shelters.queries import list_public_shelters
@@ -123,7 +122,6 @@ def _build_resident_context(place: Territory, group: Territory, situation: Situa
     """Return what an exercise's page leaves out: news, shelters, a help phone and, outside a crisis, the risks."""
     notices = notices_queries.list_latest(place, queries.LATEST_COUNT)
     confirmed = notices_queries.list_confirmed(place, queries.MAX_CONFIRMED) if notices else []
-    risks = [] if situation else queries.list_risks(place)
     return {
         "notices": [each for each in notices if each not in confirmed],
         "confirmed": confirmed,
@@ -133,7 +131,7 @@ def _build_resident_context(place: Territory, group: Territory, situation: Situa
         "town_phone": find_help_phone(place),
         "shelters": list_public_shelters(place),
         "notebooks": _list_notebooks(group),
-        "risks": [(risk, hazards.get_advice(risk.hazard)) for risk in risks],
+        "risks": [] if situation else queries.list_advice(place),
     }
 
 
