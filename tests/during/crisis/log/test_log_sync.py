@@ -1,5 +1,6 @@
 """Log entries sent by a browser, however long it queued them."""
 
+from dataclasses import replace
 from typing import Any
 from uuid import uuid4
 
@@ -7,7 +8,10 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from boucle.during.crisis.log.actions.entries import EntryDraft
+from boucle.during.crisis.log.actions.submission import submit_entry
 from boucle.during.crisis.models import LogEntry
+from boucle.foundation.core.attachments import Attachment
 from tests import scenes
 from tests.factories import rooms
 from tests.factories.rooms import Crew
@@ -69,3 +73,28 @@ def test_invalid_entries_and_signed_out_users_get_an_error(crew: Crew, phone: Cl
     assert phone.post(address, {"lines": []}, content_type="application/json").status_code == 403
     phone.logout()
     assert phone.post(address, {"lines": []}, content_type="application/json").status_code == 401
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"priority": 1},
+        {"sender": "SDIS"},
+        {"kind": "question"},
+        {"asked_roles": ["Mayor"]},
+        {"happened_at": "2026-01-05T23:00"},
+    ],
+    ids=str,
+)
+def test_the_same_words_with_other_details_are_another_entry(crew, phone, change):
+    line = {"uid": str(uuid4()), "text": "Le pont est coupé"}
+    answers = send(phone, crew, line, line | change, line | change, line)
+    assert [each["number"] for each in answers] == [1, 2, 2, 1]
+
+
+def test_a_photo_added_after_going_back_is_kept_once(crew):
+    draft = EntryDraft("Le pont est coupé")
+    illustrated = replace(draft, files=[Attachment("pont.jpg", "image/jpeg", b"photo")])
+    for each in (draft, illustrated, illustrated):
+        submit_entry(room=crew.room, draft=each, user=crew.phone)
+    assert [each.files.count() for each in crew.room.entries.order_by("number")] == [0, 1]

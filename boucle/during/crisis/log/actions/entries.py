@@ -68,7 +68,7 @@ def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, rol
         return existing
     if locked.situation.is_closed and draft.signal is None and not draft.is_follow_up:
         raise NotAllowedError(_("This situation is closed: its log can no longer be edited."))
-    entry = _build_entry(locked, draft)
+    entry = build_entry(locked, draft)
     entry.written_by = user
     entry.role = role
     entry.is_danger_asked = danger.looks_urgent(entry)
@@ -93,10 +93,10 @@ def broadcast_entry(*, room: Room, entry: LogEntry, files: Sequence[str]) -> Non
 
 def check_draft(room: Room, draft: EntryDraft) -> None:
     """Raise NotAllowedError if `create_entry` would refuse the draft's content."""
-    _validate_entry(_build_entry(room, draft))
+    _validate_entry(build_entry(room, draft))
 
 
-def _build_entry(room: Room, draft: EntryDraft) -> LogEntry:
+def build_entry(room: Room, draft: EntryDraft) -> LogEntry:
     now = clock.now()
     return LogEntry(
         uid=draft.uid,

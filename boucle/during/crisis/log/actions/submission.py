@@ -8,14 +8,10 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.enums import Origin, Priority
 from boucle.during.crisis.log import danger
-from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.log.actions import entries, replays
 from boucle.during.crisis.models import LogEntry, Room, Signal
 from boucle.during.crisis.signals.actions import ingest
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import form_keys
-from boucle.foundation.core.columns import fit
-from boucle.foundation.core.text import clean
-from boucle.foundation.personal_data.engine import MASK
 
 
 @transaction.atomic
@@ -23,8 +19,8 @@ def submit_entry(*, room: Room, draft: entries.EntryDraft, user: User, role: str
     # Accept an urgent entry even if a colleague closed the situation while it was being typed.
     draft = replace(draft, is_follow_up=draft.priority == Priority.URGENT)
     entry = entries.create_entry(room=room, draft=draft, user=user, role=role)
-    if _says_otherwise(entry, draft):  # the form was filled in again, under the uid that the device gave it
-        draft = replace(draft, uid=form_keys.derive(draft.uid, clean(draft.text)))
+    if replays.says_otherwise(entry, draft):  # the form was filled in again, under the uid that the device gave it
+        draft = replace(draft, uid=replays.derive_uid(draft))
         entry = entries.create_entry(room=room, draft=draft, user=user, role=role)
     if entry.priority == Priority.URGENT and (danger.is_news(entry) or entry.room.situation.is_closed):
         follow_as_emergency(entry=entry, user=user)
@@ -53,11 +49,3 @@ def rule_out_danger(*, entry: LogEntry, user: User, role: str = "") -> None:
 def _log_answer(entry: LogEntry, text: str, *, user: User | None, role: str = "", signal: Signal | None = None) -> None:
     draft = entries.build_internal_draft(text, uid=uuid5(entry.uid, str(bool(signal))), settles=entry, signal=signal)
     entries.create_entry(room=entry.room, draft=draft, user=user, role=role)
-
-
-def _says_otherwise(entry: LogEntry, draft: entries.EntryDraft) -> bool:
-    """A redacted passage matches any words, so that a replay does not bring it back."""
-    sent = fit(LogEntry, "text", clean(draft.text))
-    if MASK in entry.text:
-        return not all(passage in sent for passage in entry.text.split(MASK))
-    return sent != entry.text
