@@ -17,13 +17,14 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import phones
+from boucle.foundation.core import form_pages, phones
 from boucle.foundation.core.fields import PhoneField
 from boucle.foundation.core.forms import CommandForm
 from boucle.foundation.sms import backends, queries, rehearsals
 from boucle.foundation.sms.actions import outcome, receive, rehearse
 from boucle.foundation.sms.backends.base import ForgedWebhookError, GatewayError
 from boucle.foundation.sms.models import IncomingSms
+from boucle.foundation.territories.models import Territory
 
 
 class TestSmsForm(forms.Form):
@@ -82,12 +83,19 @@ def gateway_status(request: MemberRequest) -> HttpResponse:
         with suppress(GatewayError):  # the page shows it
             receive.register_webhook()
         return redirect("sms:status")
-    if form.is_valid():
-        rehearse.start_rehearsal(number=form.cleaned_data["number"], territory=territory)
-        return redirect(reverse("sms:status", fragment="test"))
+    return form_pages.form_page(
+        request,
+        form,
+        save=lambda data: rehearse.start_rehearsal(number=data["number"], territory=territory),
+        next_url=reverse("sms:status", fragment="test"),
+        template="sms/status.html",
+        get_context=lambda: _describe_gateway(territory),
+    )
+
+
+def _describe_gateway(territory: Territory) -> dict[str, Any]:
     last_test = rehearsals.find_last(territory)
-    context = {
-        "form": form,
+    return {
         "backend": backends.get_backend_name(),
         "state": queries.get_gateway_state(),
         "error": queries.get_blocking_error(),
@@ -99,7 +107,6 @@ def gateway_status(request: MemberRequest) -> HttpResponse:
         "steps": rehearsals.list_steps(last_test) if last_test else [],
         "unread_count": IncomingSms.objects.filter(next_at__isnull=False).count(),
     }
-    return render(request, "sms/status.html", context, status=422 if form.errors else 200)
 
 
 @never_cache

@@ -1,15 +1,16 @@
 """The page that takes any code. Each kind of code has its own length, so none can be taken for another."""
 
+from operator import itemgetter
+
 from django import forms
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from boucle.during.mutual_aid.models import Circle
-from boucle.foundation.core import ids
+from boucle.foundation.core import form_pages, ids
 from boucle.foundation.core.fields import LineField
 from boucle.together.consultations.ballots import codes
 from boucle.together.workshops.people.actions import find_workshop_by_code
@@ -41,7 +42,6 @@ class CodeForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def enter_code(request: HttpRequest) -> HttpResponseBase:
     """Enter the code of a consultation, a workshop or a circle of neighbours."""
-    form = CodeForm(request.POST if request.method == "POST" else None)
-    if form.is_valid():
-        return redirect(form.cleaned_data["code"])
-    return render(request, "site/participation/code.html", {"form": form}, status=422 if form.errors else 200)
+    return form_pages.form_page(
+        request, CodeForm, save=itemgetter("code"), next_url=str, template="site/participation/code.html"
+    )

@@ -3,7 +3,7 @@
 from http import HTTPStatus
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -22,7 +22,7 @@ def next_call(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     return redirect_to_next_call(request, ctx)
 
 
-def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
+def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpResponse:
     if case := calls.claim_next_call(room=ctx.room, user=ctx.user):
         return redirect(f"{reverse('crisis:party', args=[ctx.room.pk, case.pk])}?calling=1")
     messages.info(request, _("No call is due right now. Check the list below for visits and later calls."))

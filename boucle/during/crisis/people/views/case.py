@@ -5,7 +5,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.db.models import Q
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -36,20 +36,33 @@ def case_detail(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponse
     source = StatusSource.CALL if case.phones and case.status not in engine.GRAVE else StatusSource.STAFF
     form = StatusForm(None if has_counts else data, initial={"source": source, "place": case.place})
     counts = CountsForm(data if has_counts else None, initial={"expected": case.headcount, **display.Row(case).counts})
-    if form.is_valid():
+
+    def save_status(_data: dict[str, Any]) -> Case:
         report = form.build_report(user=ctx.user)
-        saved = outcomes.record_from_page(case=case, report=report, last_read=get_seen(request, "last_message") or 0)
-        return _redirect_after(request, ctx, saved, report.status)
-    if counts.is_valid():
-        values = {name: counts.cleaned_data.pop(name) for name in ("left", "arrived", "missing")}
-        saved = reports.record_counts(site=case, counts=values, user=ctx.user, **counts.cleaned_data)
-        return _redirect_after(request, ctx, saved, "")
+        return outcomes.record_from_page(case=case, report=report, last_read=get_seen(request, "last_message") or 0)
+
+    def save_counts(data: dict[str, Any]) -> Case:
+        values = {name: data.pop(name) for name in ("left", "arrived", "missing")}
+        return reports.record_counts(site=case, counts=values, user=ctx.user, **data)
+
+    return form_pages.form_page(
+        request,
+        counts if has_counts else form,
+        save=save_counts if has_counts else save_status,
+        next_url=lambda saved: _redirect_after(request, ctx, saved, "" if has_counts else form.build_report().status),
+        render_form=lambda: _render_case(request, ctx, case, form, counts),
+    )
+
+
+def _render_case(
+    request: HttpRequest, ctx: RoomContext, case: Case, form: StatusForm, counts: CountsForm
+) -> HttpResponse:
     is_calling = "calling" in request.GET
     context = {"form": form, "counts": counts, **_build_context(ctx, case)}
     context["is_from_queue"] = _is_from_queue(request, ctx)
-    context["shows_form"] = is_calling or data is not None
+    context["shows_form"] = is_calling or request.method == "POST"
     context["save_label"] = _("Save, and go to the next call") if is_calling else ""
-    status = form_pages.get_form_status(counts if has_counts else form)
+    status = form_pages.get_form_status(counts if counts.is_bound else form)
     return render_room(request, ctx, "crisis/people/case.html", context, status=status)
 
 
@@ -66,7 +79,7 @@ def get_case(ctx: RoomContext, pk: int) -> Case:
     return cases.get(pk=case.merged_into_id) if case.merged_into_id else case
 
 
-def _redirect_after(request: HttpRequest, ctx: RoomContext, case: Case, asked: str) -> HttpResponseBase:
+def _redirect_after(request: HttpRequest, ctx: RoomContext, case: Case, asked: str) -> HttpResponse:
     url = reverse("crisis:party", args=[ctx.room.pk, case.pk])
     if case.status in engine.GRAVE and asked and asked != case.status:
         message = _("Saved, but the graver status stays: %(status)s. Read its history, then decide.")

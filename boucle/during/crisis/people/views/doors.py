@@ -3,7 +3,7 @@
 from typing import Any
 from urllib.parse import urlencode
 
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
@@ -76,20 +76,24 @@ def door_detail(request: HttpRequest, pk: int, key: str, door: int) -> HttpRespo
     found = _build_door(team, case)
     form = StatusForm(form_pages.get_post_data(request))
     back = f"{team.path}?{urlencode({'street': case.street})}#door-{case.pk}"
-    if form.is_valid():
+
+    def mark(_data: dict[str, Any]) -> None:
         marks.mark_door(
             door=found,
             report=form.build_report(source=StatusSource.DOOR, team=team.name),
             seen={each.pk: SeenField().clean(request.POST.get(f"seen_at_{each.pk}")) for each in found.residents},
             household_id=params.parse_int(request.POST.get("household"), 0),
         )
-        return redirect(back)
-    if case.street not in team.streets:
-        return redirect(back)
-    access.log_access(situation=team.situation, cases=found.cases, user=None, team=team.name)
-    context = {"form": form, "door": found, "row": found.row, "case": case, "back": back}
-    context |= {"usual": found.usual_marks, "rare": found.rare_marks}
-    return _render(request, "crisis/people/door.html", team, context, form_pages.get_form_status(form))
+
+    def show() -> HttpResponse:
+        if case.street not in team.streets:
+            return _leave_door(form, back)
+        access.log_access(situation=team.situation, cases=found.cases, user=None, team=team.name)
+        context = {"form": form, "door": found, "row": found.row, "case": case, "back": back}
+        context |= {"usual": found.usual_marks, "rare": found.rare_marks}
+        return _render(request, "crisis/people/door.html", team, context, form_pages.get_form_status(form))
+
+    return form_pages.form_page(request, form, save=mark, next_url=back, render_form=show)
 
 
 def _build_doors_context(request: HttpRequest, team: Team) -> dict[str, Any]:
@@ -123,6 +127,13 @@ def _build_door(team: Team, case: Case) -> doors.Door:
 
 def _render(
     request: HttpRequest, template: str, team: Team, context: dict[str, Any], status: int = 200
-) -> HttpResponseBase:
+) -> HttpResponse:
     shared = {"team": team, "room": team.situation.room, "shelters": list_available(team.situation.room)}
     return page_cache.mark_private(render(request, template, shared | context, status=status))
+
+
+def _leave_door(form: StatusForm, back: str) -> HttpResponse:
+    """Another team's door is not shown. After a refused mark, a redirect would say that it was saved."""
+    if form.is_bound:
+        form_pages.clean_or_refuse(form)
+    return redirect(back)

@@ -82,7 +82,10 @@ def _answer(request: HttpRequest, situation: Situation, user: User | None, desk:
 
 
 def _describe_order(situation: Situation, words: str) -> str:
-    """Say what a caller at this address must do, while they are still on the line."""
+    """Say what a caller at this address must do, while they are still on the line.
+
+    Unlike the public check, this also knows an exercise's orders and those not yet published.
+    """
     if not (words := text.clean_line(words[:MAX_TYPED])):
         return ""
     room = Room.objects.get(situation=situation)

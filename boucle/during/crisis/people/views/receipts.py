@@ -35,7 +35,7 @@ ORDER_SLOT = ids.generate_secret()  # in a receipt that visitors share, the plac
 
 def render_receipt(
     request: HttpRequest, form: ResidentForm, answers: Answers, saved: Saved, order: Answer
-) -> HttpResponseBase:
+) -> HttpResponse:
     warning = _describe_losses(form)
     if saved.proposal is None:
         assert saved.case is not None

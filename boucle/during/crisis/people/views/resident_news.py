@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.http import HttpRequest, HttpResponseBase, QueryDict
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
@@ -87,8 +87,16 @@ def _serve(
     form = ResidentForm(data, request.FILES or None, territory=place, running=running, visitor=visitor, initial=initial)
     if form.is_bound:
         guard_actions.record_submission(network=visitor.network)
-    if form.is_valid():
-        return _save(request, form, running)
+    return form_pages.form_page(
+        request,
+        form,
+        save=lambda _data: _save(request, form, running),
+        next_url=lambda receipt: receipt,
+        render_form=lambda: _render_form(request, place, form, running),
+    )
+
+
+def _render_form(request: HttpRequest, place: Territory, form: ResidentForm, running: list[Situation]) -> HttpResponse:
     context = {"title": _("Tell the town hall"), "place": place, "phone": find_help_phone(place), "form": form}
     if not (form.is_bound or running or _expects_news(place)):
         context["back"] = reverse("mutual_aid:start", args=[place.slug])
@@ -103,7 +111,7 @@ def _expects_news(place: Territory) -> bool:
     return any(each.is_evacuation for each in banner.list_banner_alerts(place))
 
 
-def _save(request: HttpRequest, form: ResidentForm, running: list[Situation]) -> HttpResponseBase:
+def _save(request: HttpRequest, form: ResidentForm, running: list[Situation]) -> HttpResponse:
     answers = form.build_answers()
     order = find_order(answers.location, answers.place)
     desk = ResidentDesk(
