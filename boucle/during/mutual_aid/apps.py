@@ -16,7 +16,6 @@ class MutualAidConfig(AppConfig):
     label = "exchange"
 
     def ready(self) -> None:
-        from boucle.before.town import registry as town_registry
         from boucle.commons.moderation import registry as moderation_registry
         from boucle.during.cases.events import reported
         from boucle.during.mutual_aid.board import facts
@@ -24,7 +23,6 @@ class MutualAidConfig(AppConfig):
         from boucle.during.mutual_aid.calls import actions as calls_actions
         from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
         from boucle.during.mutual_aid.matching.actions import erasure, notifications, periodic, sms_replies, withdrawal
-        from boucle.during.mutual_aid.register import exposure
         from boucle.foundation.core import recompute_registry
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.lifecycle.enums import Verb
@@ -42,7 +40,7 @@ class MutualAidConfig(AppConfig):
         reported.connect(in_crisis.follow_report)
         registry.register_periodic(registry.PeriodicTask("calls in a crisis", 60, in_crisis.follow_crises))
         registry.register_facts("mutual_aid", facts.list_facts)
-        town_registry.RESIDENT_FINDERS.append(exposure.list_residents)
+        _connect_town()
         moderation_registry.SHORTAGE_PROVIDERS.append(board_queries.list_shortages)
         registry.register_periodic(
             registry.PeriodicTask("neighbours", CHECK_INTERVAL_SECONDS, periodic.process_matches)
@@ -52,6 +50,16 @@ class MutualAidConfig(AppConfig):
             registry.PeriodicTask("help erasure", CHECK_INTERVAL_SECONDS, erasure.run_pending_erasures)
         )
         recompute_registry.register("matching", "boucle.during.mutual_aid.management.recompute.matching")
+
+
+def _connect_town() -> None:
+    from boucle.before.town import events, registry
+    from boucle.before.town.models import Role
+    from boucle.during.mutual_aid.policy.actions import follow_directory
+    from boucle.during.mutual_aid.register import exposure
+
+    registry.RESIDENT_FINDERS.append(exposure.list_residents)
+    events.entries_changed.connect(follow_directory, sender=Role)
 
 
 def _build_need_kind() -> "registry.Kind":

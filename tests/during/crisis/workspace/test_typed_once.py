@@ -5,9 +5,12 @@ from uuid import uuid4
 import pytest
 from django.urls import reverse
 
+from boucle.before.plans.entries import types
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Role
+from boucle.before.town.records.actions import editing
 from boucle.before.town.records.numbers import find_hall_number
+from boucle.before.town.records.sets import TownEntries
 from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.models import Shelter, Signal, Stay, Zone
 from boucle.during.crisis.open_items.queries import list_open_items
@@ -227,3 +230,18 @@ def test_the_town_halls_number_is_typed_once_for_crises_and_for_the_plan(db):
     HelpRules.objects.all().delete()
     page = client_for(user).get(f"/t/{place.slug}/crisis/new/").text
     assert 'value="086 38 80 50"' in page and "même pour un exercice" in page
+
+
+@pytest.mark.parametrize(("helpline", "shown"), [("+32 86 38 80 50", "086 38 80 99"), ("0800 12 345", "0800 12 345")])
+def test_correcting_the_town_halls_number_reaches_residents_unless_they_have_a_helpline(db, helpline, shown):
+    place = territories.open_belgian("BE-61024")
+    user = accounts.coordinator(place)
+    start.start_crisis(
+        territory=place, user=user, draft=start.CrisisDraft("Exercice", Nature.EXERCISE, uuid4(), phone="086 38 80 50")
+    )
+    HelpRules.objects.update(phone=helpline)
+    directory = TownEntries(place, types.BY_CONTENT[Content.DIRECTORY])
+    editing.update_entry(
+        entry_set=directory, entry=Role.objects.get(), user=user, fields={"public_phone": "086 38 80 99"}
+    )
+    assert HelpRules.objects.get().phone == shown
