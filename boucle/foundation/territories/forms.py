@@ -9,6 +9,7 @@ from functools import cache, cached_property, partial
 from typing import Any
 
 from django import forms
+from django.utils.text import slugify
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -19,7 +20,7 @@ from boucle.foundation.territories.addresses import reader, tokens
 from boucle.foundation.territories.addresses.fields import AddressField, AddressMixin
 from boucle.foundation.territories.addresses.values import Address, Point
 from boucle.foundation.territories.enums import Level
-from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.models import Street, Territory
 
 MAX_COMMUNE_LENGTH = 120
 MAX_LISTED_COMMUNES = 100
@@ -148,14 +149,32 @@ class PlaceForm(AddressMixin, forms.Form):
         if len(exact) == 1:
             return exact[0].territory
         if not exact:
-            self.add_error("commune", self.format_unknown_commune(name))
-            return None
+            return self.find_by_village(name)
         here = queries.find_commune_at(*point, inside=self.home) if point else None
         if here in [candidate.territory for candidate in exact]:
             return here
         self.candidates = exact
         self.add_error("commune", _("Several communes match “%(name)s”. Select yours.") % {"name": name})
         return None
+
+    def find_by_village(self, name: str) -> Territory | None:
+        """People name their village, which may have been merged into a commune."""
+        codes = self.villages.get(slugify(name), set())
+        if len(codes) == 1:
+            return self.find_inside(*codes)
+        self.add_error("commune", self.format_unknown_commune(name))
+        return None
+
+    @cached_property
+    def villages(self) -> dict[str, set[str]]:
+        """The codes of the communes that hold each village of the address base. A region has too many to read."""
+        if self.home.level not in (Level.COMMUNE, Level.EPCI):
+            return {}
+        streets = Street.objects.filter(territory__outward__outside=self.home).exclude(locality="")
+        codes: dict[str, set[str]] = {}
+        for village, code in streets.values_list("locality", "territory__code").distinct():
+            codes.setdefault(slugify(village), set()).add(code)
+        return codes
 
     def format_unknown_commune(self, name: str) -> str:
         return _("Commune “%(name)s” not found in %(territory)s. Enter its full name or postcode.") % {
@@ -203,6 +222,7 @@ class HelpPlaceForm(PlaceForm):
         super().__init__(*args, **options)
         self.asks_address = False
         self.checks_address_live = False
+        self.villages = {}  # rescuers must read the village, which its commune would replace
 
     def resolve_commune(self, code: str, name: str, point: tuple[float, float] | None) -> Territory | None:
         commune = super().resolve_commune(code, name, point)

@@ -13,6 +13,8 @@ from boucle.during.initiatives.actions import visitors
 from boucle.during.initiatives.views import leaflet
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.territories.forms import PlaceForm
+from boucle.foundation.territories.queries import list_communes
 from tests.factories import accounts, initiatives, mutual_aid, territories
 
 
@@ -66,3 +68,15 @@ def test_its_page_for_referents_opens_with_the_way_to_decide(listing, client):
     client.force_login(accounts.referent(listing.territory, listing.theme))
     page = client.get(reverse("moderation:item", args=[listing.reference])).text
     assert page.index('class="button" href="#decision"') < page.index('id="titre"')
+
+
+@pytest.mark.parametrize(("typed", "is_found"), [("SAINT JEAN", True), ("Le Bourg", False), ("Ailleurs", False)])
+def test_a_village_stands_for_its_commune_if_only_one_has_it(listing, typed, is_found):
+    form = PlaceForm({"commune": typed})
+    form.home = initiatives.metropole()
+    first, second = list_communes(form.home)[:2]
+    for commune, village in ((first, "Saint-Jean"), (first, "Le Bourg"), (second, "Le Bourg")):
+        commune.streets.create(locality=village, names="Grand-Rue", lat=45.7, lon=4.8)
+    form.full_clean()
+    form.resolve_place()
+    assert (form.place == first, "commune" not in form.errors) == (is_found, is_found)
