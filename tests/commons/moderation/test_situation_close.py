@@ -308,3 +308,9 @@ def test_progress_is_shown_while_the_worker_goes_on(made: Situation, signed_in: 
     done = close.close_situation(situation=made, by=accounts.coordinator(made.territory))
     close.process_closing(situation=done, limit=1)
     assert "Archiving in progress: 1 of 2 listings" in signed_in().get(page(made)).content.decode()
+
+
+def test_a_listing_that_awaits_moderation_is_handed_over_but_not_counted_as_in_use(made):
+    waiting = contributions.contribution(territory=contributions.commune(), situation=made)
+    assert closed(made, contribution_ids=frozenset({waiting.pk, published(made).pk})).report["kept"] == 1
+    assert Contribution.objects.get(pk=waiting.pk).situation is None

@@ -42,7 +42,7 @@ class ThemeGroup:
 
 @dataclass(frozen=True)
 class ClosingPreview:
-    handed_over: int
+    handed_over: int  # those awaiting moderation are handed over too, but are not in use
     archived: int
     published: int  # number of fiches that the downloadable archive will hold
 
@@ -104,9 +104,11 @@ def preview_closing(situation: Situation, hand_over: HandOver) -> ClosingPreview
     contributions = _select_listings(situation).order_by()
     total = contributions.count()
     published = contributions.filter(state=State.PUBLISHED).count()
-    handed_over = contributions.filter(match_handed_over(situation, hand_over)).count()
+    handed_over = contributions.filter(match_handed_over(situation, hand_over))
     return ClosingPreview(
-        handed_over=handed_over, archived=total - handed_over, published=published if can_hand_over(situation) else 0
+        handed_over=handed_over.filter(state=State.PUBLISHED).count(),
+        archived=total - handed_over.count(),
+        published=published if can_hand_over(situation) else 0,
     )
 
 
