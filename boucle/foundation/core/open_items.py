@@ -12,9 +12,14 @@ from boucle.foundation.core import clock
 class Person:
     """Whom an item is about. A page shows this only once it has logged who reads `record`."""
 
-    title: str  # replaces the item's title
+    heading: str  # replaces the item's title
     phone: str
     record: Any
+    detail: str = ""  # where they are and what they need
+
+    @property
+    def title(self) -> str:
+        return " · ".join(filter(None, [self.heading, self.detail]))
 
 
 @dataclass(frozen=True, kw_only=True)

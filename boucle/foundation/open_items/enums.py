@@ -11,7 +11,8 @@ class Rank(IntEnum):
     TRANSPORT = 2  # asked for, under an order to leave
     URGENT = 3  # about nobody in particular, such as an alert to approve
     PRESUMED_TRANSPORT = 4
-    OTHER = 5
+    REFUSAL = 5  # to obey an order to leave
+    OTHER = 6
 
 
 class Tab(IntEnum):

@@ -14,7 +14,6 @@ from django.db.models import Case, Q, QuerySet, When
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.id_queries import IdQuery, match_ids, pack_ids
 from boucle.foundation.open_items import engine, events, registry
-from boucle.foundation.open_items.enums import Rank
 from boucle.foundation.open_items.models import NEVER, Change, Item
 from boucle.foundation.open_items.registry import Facts, Kind, Watch
 
@@ -136,8 +135,9 @@ def _build_item(kind: str, pk: int, facts: Facts) -> Item:
     values = dict(vars(facts))
     is_danger = values.pop("is_danger")
     urgent_rank = values.pop("urgent_rank")
+    calm_rank = values.pop("calm_rank")
     wakes = facts.is_urgent if is_danger is None else is_danger
-    rank = urgent_rank if facts.is_urgent or wakes else Rank.OTHER
+    rank = urgent_rank if facts.is_urgent or wakes else calm_rank
     times = sorted(set(filter(None, facts.attend_at)))
     first = min(times, default=None)
     values |= {

@@ -30,6 +30,7 @@ class Facts:
     is_danger: bool | None = None  # whether it wakes staff. None: if it is urgent.
     is_guessed: bool = False  # only the danger detector says so
     urgent_rank: Rank = Rank.URGENT  # its rank if it is urgent or wakes staff
+    calm_rank: Rank = Rank.OTHER  # its rank otherwise
     is_shared: bool = False  # overlapping crises list it too, as they do anything urgent
     due_at: datetime | None = None
     attend_at: Sequence[datetime | None] = ()  # staff are notified from each of these times, starting afresh

@@ -195,6 +195,6 @@ def test_open_items_name_whom_to_call_and_log_each_reader_once(crew, caller):
     page = observer.get(board).text
     assert "Personne vulnérable à appeler (Grand froid)" in page and "Peeters" not in page and not logged.exists()
     for path in (board, board, reverse("moderation:queue")):
-        row = read_main(caller.get(path)).get("listitem", "Marie Peeters · Rue Haute 3")
+        row = read_main(caller.get(path)).get("listitem", "Marie Peeters Rue Haute 3")
         assert row.get("link", "04 65 71 00 02")["href"].startswith("tel:")
     assert [each.user for each in logged] == [crew.mayor]

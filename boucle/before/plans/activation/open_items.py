@@ -104,7 +104,7 @@ def _build_person(recipient: Recipient) -> Person:
     who = ", ".join(dict.fromkeys(filter(None, [name, recipient.function]))) or recipient
     title = _("Call %(who)s") % {"who": who}
     title = " · ".join(filter(None, [title, recipient.reply]))
-    return Person(title=title, phone=recipient.phone, record=recipient)
+    return Person(heading=title, phone=recipient.phone, record=recipient)
 
 
 def _format_status(recipient: Any) -> str:

@@ -87,6 +87,7 @@ def _build_case(case: Any) -> Facts:
     may_wait = case.status == CaseStatus.TRANSPORT and case.may_wait and not case.instruction
     is_urgent = case.status in engine.EMERGENCIES and not may_wait
     is_due_at_once = is_urgent and not case.taken_until
+    defies_order = case.status == CaseStatus.REFUSES and case.instruction == Instruction.LEAVE
     since = case.first_at or case.status_at
     delay = REFUSAL_DELAY if case.status == CaseStatus.REFUSES else LIFT_DELAY
     due_at = case.status_at if is_due_at_once else case.taken_until or case.status_at + delay
@@ -102,6 +103,7 @@ def _build_case(case: Any) -> Facts:
         attend_at=[since, due_at] if is_due_at_once else [due_at],
         is_urgent=is_urgent,
         urgent_rank=rank_status(case.status, case.source),
+        calm_rank=Rank.REFUSAL if defies_order else Rank.OTHER,
         is_shared=case.is_shared,
         author_id=case.entered_by if is_due_at_once else None,
     )
@@ -140,7 +142,8 @@ def build_person(case: Case, *details: str) -> Person:
     country = case.situation.territory.country
     numbers = ", ".join(phones.format_for_display(each, country) for each in case.phones.splitlines())
     who = ", ".join(filter(None, [case.name, _format_size(case)]))
-    return Person(title=_join_title(who, *details), phone=numbers, record=case)
+    heading, *rest = [who, *details] if case.name else [_join_title(who, *details)]
+    return Person(heading=heading, detail=_join_title(*rest), phone=numbers, record=case)
 
 
 def _format_size(case: Case) -> str:

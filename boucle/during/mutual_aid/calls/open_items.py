@@ -80,10 +80,12 @@ def _build_call(callee: Any) -> Facts:
 def _describe_call(callee: Callee) -> Words:
     step = _("Vulnerable person to visit") if callee.needs_help else _("Vulnerable person to call")
     detail = step if callee.needs_help else ""  # a round lists dozens of plain calls, whose status says what to do
-    title = " · ".join(filter(None, [detail, callee.contact.name, callee.contact.full_address]))
+    heading = " · ".join(filter(None, [detail, callee.contact.name]))
     return Words(
         title=f"{step} ({callee.campaign.name})",
-        person=Person(title=title, phone=", ".join(callee.phones), record=callee),
+        person=Person(
+            heading=heading or step, detail=callee.contact.full_address, phone=", ".join(callee.phones), record=callee
+        ),
         status=callee.status,
         url=reverse("mutual_aid:one_call", args=[callee.pk]),
         owner=str(callee.owner or ""),

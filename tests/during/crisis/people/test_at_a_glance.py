@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 
 from boucle.during.cases.models import Case
+from boucle.during.crisis.open_items import worklist
 from boucle.during.crisis.people import figures
 from tests.during.cases.cases_helpers import add
 from tests.during.crisis.orders.evacuation_helpers import say
@@ -104,3 +105,19 @@ def test_an_address_stays_in_its_column_when_the_name_is_not_known(crew, mayor, 
     Case.objects.filter(pk=odile.pk).update(name="")
     row = read_main(get(mayor, crew, "people")).get("row", "Nom inconnu")
     assert row.node.xpath("td")[1].text_content() == odile.full_address
+
+
+def test_a_refusal_to_leave_comes_before_routine_work_that_is_due_sooner(crew, mayor):
+    evacuate(crew)
+    case = find(crew, "Aimé")
+    say(mayor, case, "refuses")
+    rows = worklist.list_rows(worklist.select_items(crew.room.situation))
+    refusal, *routine = [row.stored for row in rows if not row.label]
+    assert refusal.case_id == case.pk
+    assert routine[0].late_from < refusal.late_from
+
+
+def test_a_rows_heading_is_only_the_name(crew, mayor, odile):
+    page = read_main(get(mayor, crew, "board"))
+    assert page.node.xpath(f"//strong/a[@href='{url(odile)}']/text()") == [odile.name]
+    assert odile.full_address in page.get("listitem", odile.name).text
