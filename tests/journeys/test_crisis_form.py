@@ -16,9 +16,12 @@ def test_a_call_is_recorded_with_its_state_by_keyboard_in_one_submission(page, l
     sign_in(page, live_server, crew.mayor)
     page.goto(route(crew, "call"))
     axe.assert_accessible(page)
+    choice = page.locator("[name=what]").first
+    position = choice.bounding_box()
     for words, key in ((INSIDE, "Tab"), ("", "ArrowDown"), ("", "Tab"), ("Dewez", "Tab"), ("2", "Enter")):
         page.keyboard.type(words)
         expect(page.get_by_text("zone à évacuer")).to_be_visible()
+        assert words != INSIDE or choice.bounding_box() == position
         page.keyboard.press(key)
     expect(page.get_by_text("Consigne pour cette adresse")).to_contain_text("Évacuez maintenant")
     assert (find(crew, "Dewez").status, find(crew, "Dewez").headcount) == ("transport", 2)

@@ -111,7 +111,7 @@ class LocalizedOrder:
         """An order does not lapse, so it gives its start."""
         start = self.zone.created_at
         day = formatting.format_compact_date(start)
-        time = formatting.format_compact_time(start)
+        time = formatting.format_time(start)
         return _("Since %(day)s at %(time)s") % {"day": day, "time": time}
 
     @property

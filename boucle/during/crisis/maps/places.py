@@ -59,23 +59,24 @@ class Symbol(NamedTuple):
     shape: str
     label: Any
     icon: str
+    layer: str  # symbols that share it are shown or hidden together
 
 
 # Gravest first: the order of the list and of the legend, and from top to bottom on the map.
 SYMBOLS = {
     symbol.shape: symbol
     for symbol in (
-        Symbol("danger", gettext_lazy("Emergency"), "triangle-alert"),
-        Symbol("transport", CaseStatus.TRANSPORT.label, "truck"),
-        Symbol("evacuated", gettext_lazy("evacuated zone"), "log-out"),
-        Symbol("confined", gettext_lazy("shelter-in-place zone"), "shield"),
-        Symbol("flood", gettext_lazy("flooded zone"), "waves-horizontal"),
-        Symbol("outage", gettext_lazy("service down"), "zap-off"),
-        Symbol("road", gettext_lazy("closed road"), "ban"),
-        Symbol("shelter", gettext_lazy("shelter"), "house"),
-        Symbol("signal", gettext_lazy("Signal"), "message-square"),
-        Symbol("need", gettext_lazy("Needs of a commune"), "hand-helping"),
-        Symbol("task", gettext_lazy("Task"), "list-checks"),
+        Symbol("danger", gettext_lazy("Emergency"), "triangle-alert", "people"),
+        Symbol("transport", CaseStatus.TRANSPORT.label, "truck", "people"),
+        Symbol("evacuated", gettext_lazy("evacuated zone"), "log-out", "zones"),
+        Symbol("confined", gettext_lazy("shelter-in-place zone"), "shield", "zones"),
+        Symbol("flood", gettext_lazy("flooded zone"), "waves-horizontal", "zones"),
+        Symbol("outage", gettext_lazy("service down"), "zap-off", "zones"),
+        Symbol("road", gettext_lazy("closed road"), "ban", "zones"),
+        Symbol("shelter", gettext_lazy("shelter"), "house", "help"),
+        Symbol("signal", gettext_lazy("Signal"), "message-square", "work"),
+        Symbol("need", gettext_lazy("Needs of a commune"), "hand-helping", "work"),
+        Symbol("task", gettext_lazy("Task"), "list-checks", "work"),
     )
 }
 

@@ -223,6 +223,7 @@ def expect_both_crises(page):
         for words in (LEAVE, "Restez chez vous."):
             expect(page.get_by_text(words)).to_be_in_viewport(ratio=1)
     page.goto(PAGES[0])
+    expect(page.locator("a[href='#address']")).to_be_in_viewport(ratio=1)
     instruction = page.get_by_text("Restez chez vous.").bounding_box()
     for name in ("J’ai besoin d’aide", "112"):
         link = page.locator(".tiles").get_by_role("link", name=name)

@@ -94,6 +94,7 @@ def _build_live_board_context(
         "shows_late": show == "late",
         "finished_count": shown.tally.done + shown.tally.dropped,
         "role": role,
+        "near_roles": [name for name in shown.roles if name in own_roles or name.lower() == role.lower()],
         "here": request.get_full_path(),
         "now": shown.now,
         "lede": _format_board_summary(shown),

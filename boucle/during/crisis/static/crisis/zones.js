@@ -26,7 +26,7 @@
     );
   }
 
-  // The key of the legend becomes the layer's switch.
+  // The keys of the legend that share a layer become its switch.
   function getLayer({ L, map }, shape) {
     const key = holder.querySelector(`.legend .spot-${shape}`)?.closest('li');
     if (!key) return map;
@@ -35,7 +35,11 @@
     const box = Object.assign(document.createElement('input'), { type: 'checkbox', checked: true });
     const label = document.createElement('label');
     box.addEventListener('change', () => (box.checked ? layer.addTo(map) : layer.remove()));
-    label.append(box, ...key.childNodes);
+    label.append(box);
+    for (const each of holder.querySelectorAll(`.legend [data-layer="${key.dataset.layer}"]`)) {
+      label.appendChild(document.createElement('span')).append(...each.childNodes);
+      if (each !== key) each.remove();
+    }
     key.append(label);
     layers.set(key, layer);
     return layer;
