@@ -58,6 +58,7 @@ def test_every_mobile_of_a_role_is_called_and_a_reply_shows_on_the_roll_call(gat
     assert work(gateway, minutes=6) == []
     page = get_board(activation)
     assert (page.context["roll_call"].available, page.context["roll_call"].silent) == (2, 0)
+    assert "Disponibles\u00a0: 2" in page.text and "Indisponibles" not in page.text
     assert "arrivée à" in page.text and not Signal.objects.exists()
 
 

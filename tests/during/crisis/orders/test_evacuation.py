@@ -44,7 +44,7 @@ def test_a_zone_lists_its_doors_people_and_sites_with_those_who_cannot_leave_fir
 def test_an_open_item_says_the_need_and_the_next_step_and_names_the_person_to_logged_readers(crew, evacuation):
     board, felix = reverse("crisis:board", args=[crew.room.pk]), find(crew, "Félix")
     row = read_main(client_for(crew.press).get(board)).get("listitem", "Daumas").text
-    assert row.startswith(f"{felix.name} · {felix.address} Transport à confirmer") and "véhicule" in row
+    assert row.startswith(f"{felix.name} {felix.address} Transport à confirmer") and "véhicule" in row
     assert felix.pk in crew.room.situation.case_accesses.get(user=crew.press).case_ids
     page = client_for(accounts.observer(crew.room.situation.territory)).get(board).text
     assert f"{felix.get_status_display()} · {felix.street}" in page and "Daumas" not in page

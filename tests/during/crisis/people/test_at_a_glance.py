@@ -1,11 +1,15 @@
 """The map, the queue and the list each say where somebody in danger is, and what is wrong."""
 
+from unittest.mock import Mock
+
 import pytest
 from django.urls import reverse
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.open_items import worklist
 from boucle.during.crisis.people import figures
+from boucle.during.crisis.signals.actions import outcomes
+from boucle.foundation.core.errors import NotAllowedError
 from tests.during.cases.cases_helpers import add
 from tests.during.crisis.orders.evacuation_helpers import say
 from tests.during.crisis.people.town import evacuate, find, tally, url
@@ -121,3 +125,10 @@ def test_a_rows_heading_is_only_the_name(crew, mayor, odile):
     page = read_main(get(mayor, crew, "board"))
     assert page.node.xpath(f"//strong/a[@href='{url(odile)}']/text()") == [odile.name]
     assert odile.full_address in page.get("listitem", odile.name).text
+
+
+def test_refused_news_stays_in_its_form(mayor, odile, monkeypatch):
+    monkeypatch.setattr(outcomes, "record_from_page", Mock(side_effect=NotAllowedError("Fiche effacée")))
+    response = say(mayor, odile, "left", note="Partie chez sa fille")
+    assert response.status_code == 422
+    assert "Fiche effacée" in response.text and "Partie chez sa fille" in response.text
