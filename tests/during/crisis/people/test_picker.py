@@ -14,10 +14,11 @@ from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import CaseAccess, Shelter, Stay
-from boucle.during.crisis.people.actions import new_cases, stays
+from boucle.during.crisis.people.actions import access, new_cases, stays
 from boucle.during.crisis.people.forms.news import CallForm
 from boucle.during.crisis.people.picker import Offer
 from boucle.foundation.core import clock
+from boucle.foundation.personal_data.actions import access_log
 from boucle.foundation.situations.models import Situation
 from tests import scenes
 from tests.before.plans.entries_journey_helpers import sign_in
@@ -125,6 +126,21 @@ def test_a_member_is_offered_the_matches_and_the_reading_is_logged(crew, mayor):
         "Félix Daumas",
     ]
     assert ask(mayor, "a", "\x00") == []
+
+
+@pytest.mark.parametrize("is_by_link", [False, True])
+def test_a_name_is_logged_once_for_each_reader_until_some_time_has_passed(crew, is_by_link):
+    awa, felix = find(crew, "Awa"), find(crew, "Félix")
+    reader = {"situation": crew.room.situation, "user": None if is_by_link else crew.mayor}
+    access.log_access(cases=[awa], **reader)
+    access.log_access(cases=[awa, felix], **reader)
+    access.log_access(cases=[felix], **reader)
+    access.log_access(cases=[felix], team="Gymnase", **reader)
+    CaseAccess.objects.update(at=clock.now() - access_log.SAME_READING)
+    access.log_access(cases=[awa], period=2 * access_log.SAME_READING, **reader)
+    access.log_access(cases=[felix, awa], **reader)
+    logged = list(CaseAccess.objects.order_by("pk").values_list("team", "case_ids"))
+    assert logged == [("", [awa.pk]), ("", [felix.pk]), ("Gymnase", [felix.pk]), ("", [felix.pk, awa.pk])]
 
 
 def test_an_observer_and_a_stranger_are_offered_nothing(crew):

@@ -1,9 +1,7 @@
 """Record who reads the names on a list of people."""
 
 from collections.abc import Iterable
-from datetime import datetime, timedelta
-
-from django.db.models import QuerySet
+from datetime import timedelta
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import CaseAccess, Zone
@@ -13,7 +11,6 @@ from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.columns import fit
 from boucle.foundation.personal_data.actions import access_log
 from boucle.foundation.situations.models import Situation
@@ -27,18 +24,14 @@ def log_access(
     team: str = "",
     period: timedelta = access_log.SAME_READING,
 ) -> None:
-    team = fit(CaseAccess, "team", team)
     named = [case for case in cases if case.name or case.phones]
     if not named:
         return
-    recent = _list_read(user.pk if user else None, situation_id=situation.pk, team=team, since=clock.now() - period)
-    seen = {pk for ids in recent for pk in ids}
-    if new := [case for case in named if case.pk not in seen]:
-        ids = [case.pk for case in new]
-        access_log.record(CaseAccess, [{"case_ids": ids}], situation=situation, user=user, team=team)
-        if contacts := [case.contact_id for case in new if case.contact_id]:
-            people = RegisteredPerson.objects.filter(contact__in=contacts).select_related("territory", "contact")
-            register_actions.log_view(people=people, user=user)
+    reader = {"situation": situation, "user": user, "team": fit(CaseAccess, "team", team)}
+    new = access_log.record_list(CaseAccess, "case_ids", [case.pk for case in named], period=period, **reader)
+    if contacts := [case.contact_id for case in named if case.pk in new and case.contact_id]:
+        people = RegisteredPerson.objects.filter(contact__in=contacts).select_related("territory", "contact")
+        register_actions.log_view(people=people, user=user)
 
 
 def load_and_log_unaccounted(*, situation: Situation, user: User, zone: Zone | None = None, limit: int) -> Unaccounted:
@@ -47,11 +40,3 @@ def load_and_log_unaccounted(*, situation: Situation, user: User, zone: Zone | N
     found = load_unaccounted(situation, zone=zone, limit=limit if may_read else 0)
     log_access(situation=situation, cases=[row.case for row in found.rows], user=user)
     return found
-
-
-@fast_select.cache_sql
-def _list_read(
-    user_id: int | None, *, situation_id: int, team: str, since: datetime
-) -> QuerySet[CaseAccess, list[int]]:
-    recent = CaseAccess.objects.filter(situation=situation_id, user=user_id, team=team, at__gt=since)
-    return recent.values_list("case_ids", flat=True)
