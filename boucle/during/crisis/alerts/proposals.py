@@ -14,15 +14,12 @@ from boucle.during.crisis.maps import areas as maps_areas
 from boucle.during.crisis.maps.drafts import ZoneDraft, build_zone
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import PublicAlert, Room, Zone
-from boucle.during.crisis.queries import is_exercise
 from boucle.foundation.core import ids
 from boucle.foundation.core.languages import site_gettext
-from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import coverage
 from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import match_overlapping
 
 RESPONSES = {ZoneKind.EVACUATED.value: responses.EVACUATE, ZoneKind.CONFINED.value: responses.SHELTER}
 MAX_NAMED_STREETS = 3  # in the name of a drawing
@@ -117,7 +114,7 @@ def list_exclusions(alert: PublicAlert, proposal: Proposal) -> list[evacuations.
     room = alert.room
     own = alert.zone if is_end else build_zone(room, build_zone_draft(alert, proposal.kind))
     assert own is not None
-    others = [each for each in list_orders(room, ZoneKind.EVACUATED) if each.pk != own.pk and _overlaps(own, each)]
+    others = _list_overlapping(room, own, ZoneKind.EVACUATED)
     if proposal.kept_streets and own.is_evacuation:
         others.append(Zone(room=room, streets=proposal.kept_streets, stretches=own.stretches))
     return list(map(evacuations.describe_zone, others))
@@ -129,7 +126,7 @@ def add_stay_steps(texts: list[dict[str, Any]], order: Zone, kept_streets: Seque
     released.set_stretches(split_streets(order, kept_streets)[1])
     released.geometry = order.geometry
     released.is_drawn = order.is_drawn
-    staying = [each for each in list_orders(order.room, ZoneKind.CONFINED) if _overlaps(released, each)]
+    staying = _list_overlapping(order.room, released, ZoneKind.CONFINED)
     if not (order.is_evacuation and staying):
         return texts
     where = ", ".join(each.where for each in staying)
@@ -141,7 +138,7 @@ def add_stay_steps(texts: list[dict[str, Any]], order: Zone, kept_streets: Seque
 
 def name_what_ends(end: PublicAlert, order: Zone) -> None:
     """The end of an order says "the alert is over" only if no other alert or order holds in its area."""
-    staying = [each for each in list_orders(end.room, ZoneKind.CONFINED) if each != order and _overlaps(order, each)]
+    staying = _list_overlapping(end.room, order, ZoneKind.CONFINED)
     is_held = bool(queries.list_overlapping(end)) or any(not each.alerts.exists() for each in staying)
     partial = f"{order.kind}_over"
     wrong, right = ("over", partial) if is_held else (partial, "over")
@@ -150,13 +147,7 @@ def name_what_ends(end: PublicAlert, order: Zone) -> None:
         text["headline"] = text["headline"].replace(former, new, 1)
 
 
-def list_orders(room: Room, kind: ZoneKind) -> list[Zone]:
-    zones = Zone.objects.filter(kind=kind, ended_at=None).select_related("room__situation__territory")
-    if is_exercise(room):
-        return list(zones.filter(room=room))
-    real = Situation.objects.public().filter(match_overlapping(room.situation.territory_id))
-    return list(zones.filter(room__situation__in=real))
-
-
-def _overlaps(one: Zone, other: Zone) -> bool:
-    return maps_areas.build_zone_area(one).overlaps(maps_areas.build_zone_area(other))
+def _list_overlapping(room: Room, zone: Zone, kind: ZoneKind) -> list[Zone]:
+    """Return the other orders in force of this kind that hold part of a zone."""
+    others = (each for each in queries.select_orders_in_force(room.situation, kind) if each != zone)
+    return [each for each in others if maps_areas.build_zone_area(zone).overlaps(maps_areas.build_zone_area(each))]

@@ -19,6 +19,7 @@ from boucle.during.crisis.sources.queries import list_warnings
 from boucle.foundation.core import clock, tiles
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.engine import outlines
@@ -243,6 +244,17 @@ def is_widening(alert: PublicAlert) -> bool:
         before.polygon,
         before.circle,
     )
+
+
+def select_orders_in_force(situation: Situation, *kinds: ZoneKind) -> QuerySet[Zone]:
+    """Select the orders, by default to leave, of every crisis that overlaps this one, even a closed one."""
+    zones = Zone.objects.filter(kind__in=kinds or [ZoneKind.EVACUATED], ended_at=None).select_related(
+        "room__situation__territory"
+    )
+    if situation.nature not in PUBLIC_NATURES:
+        return zones.filter(room=situation.pk)
+    real = Situation.objects.public().filter(territories_queries.match_overlapping(situation.territory_id))
+    return zones.filter(room__situation__in=real)
 
 
 def find_order(alert: PublicAlert) -> Zone | None:

@@ -7,17 +7,17 @@ from django.db.models import Min, Q, QuerySet
 from boucle.during.cases import queries
 from boucle.during.cases.enums import Instruction
 from boucle.during.cases.models import Case
+from boucle.during.crisis.alerts.queries import select_orders_in_force
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Zone
 from boucle.foundation.core import fast_select, text
-from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.addresses.areas import Verdict
 from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import match_containing, match_overlapping
+from boucle.foundation.territories.queries import match_containing
 
 MAX_STREET_LENGTH = 180  # leaves room for the number
 
@@ -122,17 +122,6 @@ def is_outside_every_order(case: Case) -> bool:
 def select_evacuated_zones(situation: Situation) -> QuerySet[Zone]:
     zones = Zone.objects.filter(room=situation.pk, kind=ZoneKind.EVACUATED, ended_at=None)
     return zones.select_related("room__situation__territory")
-
-
-def select_orders_in_force(situation: Situation, *kinds: ZoneKind) -> QuerySet[Zone]:
-    """Select the orders, by default to leave, of every crisis that overlaps this one, even a closed one."""
-    zones = Zone.objects.filter(kind__in=kinds or [ZoneKind.EVACUATED], ended_at=None).select_related(
-        "room__situation__territory"
-    )
-    if situation.nature not in PUBLIC_NATURES:
-        return zones.filter(room=situation.pk)
-    real = Situation.objects.public().filter(match_overlapping(situation.territory_id))
-    return zones.filter(room__situation__in=real)
 
 
 def find_evacuating_situation(place: Territory, address: Address) -> Situation | None:

@@ -3,11 +3,10 @@
 from django.utils.translation import gettext as _
 
 from boucle.before.town.models import Refuge
-from boucle.during.crisis.alerts.queries import find_order_alert
+from boucle.during.crisis.alerts.queries import find_order_alert, select_orders_in_force
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps.areas import build_zone_area
 from boucle.during.crisis.models import Room, Shelter
-from boucle.during.crisis.orders.addresses import select_orders_in_force
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.exposure import HazardAreas, Place
 

@@ -10,11 +10,10 @@ from boucle.during.cases.losses import Losses
 from boucle.during.cases.models import Case
 from boucle.during.cases.queries import match_group, select_history
 from boucle.during.crisis.alerts.display import AlertText, build_alert_texts
-from boucle.during.crisis.alerts.queries import find_order_alert
+from boucle.during.crisis.alerts.queries import find_order_alert, select_orders_in_force
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import PublicAlert, Shelter, Stay
-from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.people.queries import select_alert_calls
 from boucle.during.crisis.shelters.queries import list_available, select_confined_cases
 from boucle.during.mutual_aid.models import Need
@@ -64,7 +63,7 @@ def _describe_obstacles(case: Case) -> dict[str, Any]:
 
 def _list_confinement_alerts(case: Case) -> list[PublicAlert]:
     """Return the alerts of the orders to stay in that may cover the case's address."""
-    zones = addresses.select_orders_in_force(case.situation, ZoneKind.CONFINED)
+    zones = select_orders_in_force(case.situation, ZoneKind.CONFINED)
     covering = (zone for zone in zones if Impact(zone).contains(case.location) is not False)
     return list(filter(None, map(find_order_alert, covering)))
 

@@ -18,7 +18,7 @@ from boucle.during.crisis.alerts import display, proposals
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.evacuations import Exclusion
 from boucle.during.crisis.alerts.subscribers import deliveries
-from boucle.during.crisis.enums import AlertChannel, CapMessageType, ZoneKind
+from boucle.during.crisis.enums import AlertChannel, CapMessageType
 from boucle.during.crisis.maps import areas as maps_areas
 from boucle.during.crisis.maps.drafts import build_zone
 from boucle.during.crisis.maps.engine import shapes
@@ -101,7 +101,7 @@ def _build_excluded_area(alert: PublicAlert, exclusion: Exclusion) -> Area:
 
 
 def _list_other_evacuations(end: PublicAlert) -> list[Area]:
-    zones = proposals.list_orders(end.room, ZoneKind.EVACUATED)
+    zones = alerts_queries.select_orders_in_force(end.room.situation)
     return [maps_areas.build_zone_area(zone) for zone in zones if zone.pk != end.zone_id]
 
 

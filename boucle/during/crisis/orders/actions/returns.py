@@ -10,6 +10,7 @@ from boucle.during.cases.actions import sharing, status
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis import rules
+from boucle.during.crisis.alerts.queries import select_orders_in_force
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Room, Zone
@@ -32,7 +33,7 @@ def order_return(*, zone: Zone) -> bool:
     """
     situation = zone.room.situation
     _add_stays(zone)
-    held = [_pass_cases(zone, other) for other in addresses.select_orders_in_force(situation).exclude(pk=zone.pk)]
+    held = [_pass_cases(zone, other) for other in select_orders_in_force(situation).exclude(pk=zone.pk)]
     rows = zone.cases.filter(continued_as=None)
     with occupants.follow_shelters(zone.room):
         rows.filter(queries.IS_NOT_OUT).exclude(IS_SHELTER).update(instruction=Instruction.CHECK)

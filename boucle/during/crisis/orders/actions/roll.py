@@ -12,6 +12,7 @@ from boucle.during.cases.actions import listing, sharing, status
 from boucle.during.cases.enums import MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import DOOR_FIELDS, Case, Listing, StatusUpdate
 from boucle.during.crisis import actions
+from boucle.during.crisis.alerts.queries import select_orders_in_force
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Room, Shelter, Zone
@@ -132,7 +133,7 @@ def place_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
     lists = [shelter.room.situation, *queries.select_overlapping(shelter.room.situation)]
     if shelter.is_lent and shelter.room.situation.nature in PUBLIC_NATURES:
         lists += [each for each in list_overlapping(shelter.territory) if each not in lists]
-    for zone in {zone for each in lists for zone in addresses.select_orders_in_force(each, ZoneKind.CONFINED)}:
+    for zone in {zone for each in lists for zone in select_orders_in_force(each, ZoneKind.CONFINED)}:
         occupants.confine_shelters(zone=zone)
     zones = [zone for each in lists for zone in addresses.select_evacuated_zones(each)]
     holders = [zone for zone in zones if shelter in occupants.list_shelters(Impact(zone))]

@@ -10,8 +10,8 @@ from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, status
 from boucle.during.cases.enums import REQUEST, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis.alerts.queries import select_orders_in_force
 from boucle.during.crisis.maps.impact import Impact
-from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.people.actions import new_cases, room
 from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.during.mutual_aid.enums import LIFT_THEME
@@ -88,7 +88,7 @@ def _list_together(situation: Situation, needs: QuerySet[Need]) -> list[Need]:
 
 
 def _load_orders(situation: Situation) -> list[Impact]:
-    return list(map(Impact, addresses.select_orders_in_force(situation)))
+    return list(map(Impact, select_orders_in_force(situation)))
 
 
 def _must_be_followed(need: Need, row: Case, orders: list[Impact]) -> bool:

@@ -11,10 +11,10 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.crisis.alerts.proposals import list_orders
+from boucle.during.crisis.alerts.queries import select_orders_in_force
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps.areas import build_zone_area
-from boucle.during.crisis.models import Room, Shelter
+from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.people import picker
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.shelters.queries import select_expected, select_offered
@@ -88,10 +88,9 @@ def _describe_order(situation: Situation, words: str) -> str:
     """
     if not (words := text.clean_line(words[:MAX_TYPED])):
         return ""
-    room = Room.objects.get(situation=situation)
     home = read_address(words, situation.territory)
     for kind, label in ORDER_LABELS.items():
-        verdicts = {build_zone_area(zone).contains(home) for zone in list_orders(room, kind)}
+        verdicts = {build_zone_area(zone).contains(home) for zone in select_orders_in_force(situation, kind)}
         if True in verdicts:
             return str(label)
         if None in verdicts:
