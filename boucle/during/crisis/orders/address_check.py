@@ -8,11 +8,14 @@ from enum import StrEnum
 from boucle.during.crisis.alerts import banner, public_map, public_orders
 from boucle.during.crisis.alerts.banner import Announcement
 from boucle.during.crisis.alerts.display import LocalizedAlert
-from boucle.during.crisis.alerts.public_orders import LocalizedOrder
-from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.alerts.public_orders import LocalizedOrder, Order
+from boucle.during.crisis.alerts.queries import select_orders_in_force
+from boucle.during.crisis.enums import ORDER_KINDS, ZoneKind
 from boucle.during.crisis.maps import areas
 from boucle.during.crisis.shelters.queries import PublicShelter, list_public_shelters
 from boucle.foundation.core import restores, text, tiles
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.addresses.areas import Area, combine
 from boucle.foundation.territories.addresses.values import Address
@@ -82,14 +85,23 @@ def check_address(territory: Territory, address: str, chosen: str = "") -> Answe
     return replace(answer, suggestions=list(suggestions)) if home.is_doubtful else answer
 
 
+def check_caller(situation: Situation, address: str) -> Answer:
+    """Give staff the public verdict on an address, without a shelter. In an exercise, only its own orders count."""
+    home = reader.read_address(address, situation.territory)
+    place = reader.find_commune(home, situation.territory)
+    if situation.nature in PUBLIC_NATURES:
+        return _judge(home, place, _list_verdicts(home, place))
+    played = [LocalizedOrder((Order(zone, None),)) for zone in select_orders_in_force(situation, *ORDER_KINDS)]
+    return _judge(home, place, [(each, _holds(each, home)) for each in played])
+
+
 def find_order(home: Address, place: Territory) -> Answer:
-    answer = _judge(home, place)
+    answer = _judge(home, place, _list_verdicts(home, place))
     return _add_shelter(answer) if answer.may_have_to_leave else answer
 
 
-def _judge(home: Address, place: Territory) -> Answer:
+def _judge(home: Address, place: Territory, verdicts: list[tuple[Announcement, bool | None]]) -> Answer:
     """A guess may raise an alarm, but it never lets anybody stay, go home or feel safe."""
-    verdicts = _list_verdicts(home, place)
     applying = [each for each, verdict in verdicts if verdict]
     doubtful = [each for each, verdict in verdicts if verdict is None]
     alerts = [each for each in applying if isinstance(each, LocalizedAlert) and not each.is_evacuation]
@@ -119,7 +131,7 @@ def _list_verdicts(home: Address, place: Territory) -> list[tuple[Announcement, 
     ]
 
 
-def _list_in_force(place: Territory) -> list[public_orders.Order]:
+def _list_in_force(place: Territory) -> list[Order]:
     return [each for each in banner.list_orders(place) if each.zone.ended_at is None]
 
 

@@ -8,9 +8,11 @@ import shapely
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
 from lxml import html
 
 from boucle.during.cases.models import Case
+from boucle.during.crisis import actions
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.maps.impact import Impact
@@ -25,12 +27,16 @@ from boucle.foundation.territories.queries import revision_cache
 from tests import scenes
 from tests.during.crisis.orders.public_orders import LEAVE, alert, ask, end, give, post, read, start_crisis
 from tests.during.crisis.people import town
-from tests.factories import accounts, addresses, rooms, territories
+from tests.factories import accounts, addresses, rooms, situations, territories
+from tests.factories.lesson_pages import client_for
 from tests.town import checks, world
 
 pytestmark = pytest.mark.essential
 
 COURT, GRIMAUD = "chemin de la Court", "route de Grimaud"
+TO_EVACUATE = "Cette adresse est dans la zone à évacuer"
+TO_STAY = "Cette adresse est visée par un ordre de mise à l’abri"
+TO_CHECK = "Cette adresse est peut-être visée par un ordre\u00a0: vérifiez-la"
 AROUND_NUMBER_1 = (4.9095, 45.7290, 4.9105, 45.7296)  # with its margin, it holds the first house of the street
 
 
@@ -65,6 +71,35 @@ def list_communes():
 @scenes.scene
 def court_order(room):
     return give(room, COURT)
+
+
+def ask_as_staff(room, address):
+    url = reverse("crisis:offers", args=[room.pk])
+    return client_for(room.situation.activated_by).post(url, {"address": address}).json()["order"]
+
+
+def test_the_call_form_gives_the_verdict_of_the_public_check(room, bron, court_order):
+    give(start_crisis(bron, "Fumées"), COURT, GRIMAUD, kind=ZoneKind.CONFINED)
+    homes = ("3 ch. de la Court", "2 rte de Grimaud", "2 rue des Tilleuls", "la ferme du pont")
+    assert [(ask(bron, each), ask_as_staff(room, each)) for each in homes] == [
+        ("leave", TO_EVACUATE),
+        ("stay", TO_STAY),
+        ("none", ""),
+        ("unknown", TO_CHECK),
+    ]
+
+
+def test_the_call_form_knows_that_a_whole_commune_must_leave(room, bron):
+    alert(room, "Évacuez la commune")
+    assert (ask(bron, "2 rue des Tilleuls"), ask_as_staff(room, "2 rue des Tilleuls")) == ("leave", TO_EVACUATE)
+
+
+def test_the_call_form_of_an_exercise_knows_only_its_own_orders(room, bron, court_order):
+    played = actions.get_or_create_room(situations.exercise(bron, by=room.situation.activated_by))
+    give(played, GRIMAUD)
+    homes = ("3 ch. de la Court", "2 rte de Grimaud")
+    assert [ask_as_staff(played, each) for each in homes] == ["", TO_EVACUATE]
+    assert [ask_as_staff(room, each) for each in homes] == [TO_EVACUATE, ""]
 
 
 def test_the_gravest_order_wins_across_crises_then_the_return_is_given(room, bron, court_order):

@@ -11,10 +11,8 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.crisis.alerts.queries import select_orders_in_force
-from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps.areas import build_zone_area
 from boucle.during.crisis.models import Shelter
+from boucle.during.crisis.orders.address_check import Verdict, check_caller
 from boucle.during.crisis.people import picker
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.shelters.queries import select_expected, select_offered
@@ -24,11 +22,10 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import page_cache, text
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories.addresses.reader import read_address
 
 ORDER_LABELS = {
-    ZoneKind.EVACUATED: gettext_lazy("This address is in the zone to evacuate"),
-    ZoneKind.CONFINED: gettext_lazy("This address is under an order to stay indoors"),
+    Verdict.LEAVE: gettext_lazy("This address is in the zone to evacuate"),
+    Verdict.STAY: gettext_lazy("This address is under an order to stay indoors"),
 }
 MAX_FIELDS, MAX_TYPED = 4, 200
 SAME_COPY = timedelta(hours=12)  # a device renews its copy every minute, and each entry lists every case
@@ -82,17 +79,10 @@ def _answer(request: HttpRequest, situation: Situation, user: User | None, desk:
 
 
 def _describe_order(situation: Situation, words: str) -> str:
-    """Say what a caller at this address must do, while they are still on the line.
-
-    Unlike the public check, this also knows an exercise's orders and those not yet published.
-    """
+    """Say what a caller at this address must do, while they are still on the line."""
     if not (words := text.clean_line(words[:MAX_TYPED])):
         return ""
-    home = read_address(words, situation.territory)
-    for kind, label in ORDER_LABELS.items():
-        verdicts = {build_zone_area(zone).contains(home) for zone in select_orders_in_force(situation, kind)}
-        if True in verdicts:
-            return str(label)
-        if None in verdicts:
-            return _("This address may be under an order: check it")
-    return ""
+    answer = check_caller(situation, words)
+    if answer.verdict in ORDER_LABELS:
+        return str(ORDER_LABELS[answer.verdict])
+    return _("This address may be under an order: check it") if answer.possible_orders else ""
