@@ -1,8 +1,9 @@
-"""Export an alert as CAP 1.2, and a territory's alerts as an Atom feed.
+"""Export an alert as CAP 1.2 (OASIS, 1 July 2010), and a territory's alerts as an Atom feed.
 
 The feed follows OASIS "Example Practices: CAP Feeds Version 1.0" (2014): each entry links to a CAP file.
 """
 
+import re
 from collections.abc import Sequence
 from datetime import UTC, datetime
 from urllib.parse import urlsplit
@@ -16,8 +17,6 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.opendata.exports import atom
 from boucle.during.crisis.alerts import display, queries
-from boucle.during.crisis.alerts.engine import cap_xml
-from boucle.during.crisis.enums import CapStatus
 from boucle.during.crisis.maps.engine import areas
 from boucle.during.crisis.models import PublicAlert
 from boucle.foundation.core import formatting, restores
@@ -25,80 +24,114 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Outline, Territory
 
 CAP_CONTENT_TYPE = "application/cap+xml"
+CAP_NAMESPACE = "urn:oasis:names:tc:emergency:cap:1.2"
+INVALID_XML_CHARS = re.compile("[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 EPOCH = datetime.fromtimestamp(0, UTC)  # `updated` of an empty feed
 GEOCODE_NAMES = {"FR": "INSEE", "BE": "NIS"}  # official commune code lists
 MAX_GEOCODES = 150
 METRES_PER_KM = 1000
 
-Xml.register_namespace("cap", cap_xml.NAMESPACE)
+Xml.register_namespace("cap", CAP_NAMESPACE)
 
 
 def render_cap(alert: PublicAlert) -> bytes:
-    territory = alert.room.situation.territory
-    alert_texts = display.build_alert_texts(alert)
-    return cap_xml.serialize_cap(
-        cap_xml.CapAlert(
-            sent=_build_reference(alert),
-            status=alert.status,
-            type=alert.type,
-            category=alert.category,
-            urgency=alert.urgency,
-            severity=alert.severity,
-            certainty=alert.certainty,
-            begins_at=timezone.localtime(alert.begins_at),
-            expires_at=timezone.localtime(alert.expires_at),
-            sender_name=territory.name,
-            web=alert_texts[0].address,
-            infos=[_build_info(alert_text) for alert_text in alert_texts],
-            area=_build_area(alert),
-            responses=alert.responses,
-            references=[_build_reference(earlier) for earlier in queries.list_predecessors(alert)],
-            note="" if alert.status == CapStatus.ACTUAL else alert_texts[0].exercise,
-        )
-    )
-
-
-def _build_reference(alert: PublicAlert) -> cap_xml.Reference:
     assert alert.sent_at is not None
-    return cap_xml.Reference(str(urlsplit(settings.ORIGIN).hostname), str(alert.uid), timezone.localtime(alert.sent_at))
+    texts = display.build_alert_texts(alert)
+    root = Xml.Element("alert", xmlns=CAP_NAMESPACE)  # no prefix, so that naive parsers can read it
+    _add_text(root, "identifier", str(alert.uid))
+    _add_text(root, "sender", _get_sender())
+    _add_time(root, "sent", alert.sent_at)
+    _add_text(root, "status", alert.status)
+    _add_text(root, "msgType", alert.type)
+    _add_text(root, "scope", "Public")
+    _add_text(root, "note", texts[0].exercise)  # the standard intends it for exercises
+    _add_text(root, "references", " ".join(map(_format_reference, queries.list_predecessors(alert))))
+    area = _build_area(alert)
+    for text in texts:
+        info = _build_info(alert, text, alert.sent_at)
+        info.append(area)
+        root.append(info)
+    Xml.indent(root)
+    return bytes(Xml.tostring(root, encoding="utf-8", xml_declaration=True))
 
 
-def _build_info(alert_text: display.AlertText) -> cap_xml.Info:
+def format_cap_time(value: datetime) -> str:
+    """Format to the second with an offset. UTC is -00:00; Z is not allowed (section 3.3.2)."""
+    offset = "-00:00" if not value.utcoffset() else value.strftime("%z")[:3] + ":" + value.strftime("%z")[3:]
+    return value.strftime("%Y-%m-%dT%H:%M:%S") + offset
+
+
+def _get_sender() -> str:
+    return str(urlsplit(settings.ORIGIN).hostname)
+
+
+def _add_text(parent: Xml.Element, name: str, text: str) -> None:
+    if text:
+        Xml.SubElement(parent, name).text = INVALID_XML_CHARS.sub("", text)
+
+
+def _add_time(parent: Xml.Element, name: str, value: datetime) -> None:
+    _add_text(parent, name, format_cap_time(timezone.localtime(value)))
+
+
+def _format_reference(alert: PublicAlert) -> str:
+    """Identify a CAP message. Sender and identifier contain no space or comma."""
+    assert alert.sent_at is not None
+    return f"{_get_sender()},{alert.uid},{format_cap_time(timezone.localtime(alert.sent_at))}"
+
+
+def _build_info(alert: PublicAlert, text: display.AlertText, sent_at: datetime) -> Xml.Element:
     """Build the CAP `info` block. An exercise is marked in every text field, since some clients show only one."""
-    prefix = f"{alert_text.exercise}. " if alert_text.exercise else ""
-    return cap_xml.Info(
-        language=alert_text.language,
-        event=prefix + alert_text.event,
-        headline=prefix + alert_text.headline,
-        description=prefix + (alert_text.description or alert_text.headline),
-        instruction="\n".join([*([alert_text.exercise] if alert_text.exercise else []), *alert_text.steps]),
-    )
+    prefix = f"{text.exercise}. " if text.exercise else ""
+    info = Xml.Element("info")
+    _add_text(info, "language", text.language)
+    _add_text(info, "category", alert.category)
+    _add_text(info, "event", prefix + text.event)
+    for response in alert.responses:
+        _add_text(info, "responseType", response)
+    _add_text(info, "urgency", alert.urgency)
+    _add_text(info, "severity", alert.severity)
+    _add_text(info, "certainty", alert.certainty)
+    _add_time(info, "effective", sent_at)
+    _add_time(info, "onset", alert.begins_at)
+    _add_time(info, "expires", alert.expires_at)
+    _add_text(info, "senderName", text.speaker)
+    _add_text(info, "headline", prefix + text.headline)
+    _add_text(info, "description", prefix + (text.description or text.headline))
+    _add_text(info, "instruction", "\n".join([*([text.exercise] if text.exercise else []), *text.steps]))
+    _add_text(info, "web", text.address)
+    return info
 
 
-def _build_area(alert: PublicAlert) -> cap_xml.Area:
-    description = display.format_area(alert)
+def _build_area(alert: PublicAlert) -> Xml.Element:
+    area = Xml.Element("area")
+    _add_text(area, "areaDesc", display.format_area(alert))
     if alert.circle:
-        return cap_xml.Area(description, circles=[alert.circle])
-    if alert.polygon:
-        return cap_xml.Area(description, polygons=areas.split_rings(alert.polygon))
+        _add_text(area, "circle", alert.circle)
+    elif alert.polygon:
+        for ring in areas.split_rings(alert.polygon):
+            _add_text(area, "polygon", ring)
+    else:
+        _add_communes(area, alert)
+    return area
+
+
+def _add_communes(area: Xml.Element, alert: PublicAlert) -> None:
     territory = alert.room.situation.territory
     communes = list(alert.communes.all())
     covered = communes or list(territories_queries.list_communes(territory))
-    codes = [
-        (GEOCODE_NAMES[each.country], each.code.removeprefix("BE-"))
-        for each in covered
-        if each.country in GEOCODE_NAMES
-    ]
     own_outline = {} if communes else Outline.objects.in_bulk([territory.pk])
     outlines = own_outline or Outline.objects.in_bulk([commune.pk for commune in covered])
-    return cap_xml.Area(
-        description,
-        polygons=areas.format_polygons([outline.geometry for outline in outlines.values()]),
-        circles=[]
-        if own_outline
-        else [_format_commune_circle(commune) for commune in covered if _is_point_only(commune, outlines)],
-        codes=codes if len(codes) <= MAX_GEOCODES else (),
-    )
+    for polygon in areas.format_polygons([outline.geometry for outline in outlines.values()]):
+        _add_text(area, "polygon", polygon)
+    for commune in covered:
+        if not own_outline and _is_point_only(commune, outlines):
+            _add_text(area, "circle", _format_commune_circle(commune))
+    coded = [each for each in covered if each.country in GEOCODE_NAMES]
+    for commune in coded if len(coded) <= MAX_GEOCODES else ():
+        geocode = Xml.SubElement(area, "geocode")
+        _add_text(geocode, "valueName", GEOCODE_NAMES[commune.country])
+        _add_text(geocode, "value", commune.code.removeprefix("BE-"))
 
 
 def _is_point_only(commune: Territory, outlines: dict[int, Outline]) -> bool:
@@ -149,8 +182,8 @@ def _add_feed_entry(root: Xml.Element, alert: PublicAlert, url: str) -> None:
         "urgency": alert.urgency,
         "severity": alert.severity,
         "certainty": alert.certainty,
-        "expires": cap_xml.format_cap_time(timezone.localtime(alert.expires_at)),
+        "expires": format_cap_time(timezone.localtime(alert.expires_at)),
         "areaDesc": display.format_area(alert),
     }
     for name, value in cap_fields.items():
-        cap_xml.add_text_element(entry, f"{{{cap_xml.NAMESPACE}}}{name}", value)
+        _add_text(entry, f"{{{CAP_NAMESPACE}}}{name}", value)

@@ -9,7 +9,7 @@ from lxml import etree
 
 from boucle.during.crisis.alerts import exports as alerts_exports
 from boucle.during.crisis.alerts.actions import publication
-from boucle.during.crisis.alerts.engine import cap_xml, paste_texts, phrases
+from boucle.during.crisis.alerts.engine import paste_texts, phrases
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.maps.engine import areas
 from boucle.during.crisis.models import PublicAlert
@@ -21,7 +21,7 @@ from tests.during.crisis.alerts.alerts_helpers import draft, send
 from tests.factories import contributions, rooms
 from tests.factories.rooms import Crew
 
-CAP = {"c": cap_xml.NAMESPACE}
+CAP = {"c": alerts_exports.CAP_NAMESPACE}
 SQUARE = {"type": "Polygon", "coordinates": [[[4.9, 45.7], [4.95, 45.7], [4.95, 45.75], [4.9, 45.75], [4.9, 45.7]]]}
 
 
@@ -87,8 +87,10 @@ def test_a_polygon_is_closed_counterclockwise_and_covers_everybody() -> None:
 
 def test_timestamps_have_the_offset_that_the_standard_requires() -> None:
     moment = datetime(2026, 7, 14, 20, 0, 5, 999, tzinfo=UTC)
-    assert cap_xml.format_cap_time(moment) == "2026-07-14T20:00:05-00:00"
-    assert cap_xml.format_cap_time(moment.astimezone(timezone(timedelta(hours=2)))) == "2026-07-14T22:00:05+02:00"
+    assert alerts_exports.format_cap_time(moment) == "2026-07-14T20:00:05-00:00"
+    assert (
+        alerts_exports.format_cap_time(moment.astimezone(timezone(timedelta(hours=2)))) == "2026-07-14T22:00:05+02:00"
+    )
 
 
 def test_each_preset_text_exists_in_each_language() -> None:

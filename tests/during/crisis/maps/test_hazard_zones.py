@@ -88,7 +88,8 @@ def test_an_alert_for_a_zone_names_it_and_spares_the_land_between_its_parts(clie
     alert = PublicAlert.objects.get()
     area = areas.parse_polygon(alert.polygon)
     assert all(map(area.contains, PARTS)) and not area.contains(shapely.Point(4.91, 45.74))
-    assert alert.texts[0]["headline"].endswith("Les berges") and len(exports._build_area(alert).polygons) == 2
+    assert alert.texts[0]["headline"].endswith("Les berges")
+    assert len(exports._build_area(alert).findall("polygon")) == 2
     publication.approve_alert(alert=alert, user=accounts.coordinator(zone.town))
     assert "<p>Rue du Moulin</p>" in Client().get(f"/t/{zone.town.slug}/alerts/").text
     initial = initial_data.build_edit_initial(alert)

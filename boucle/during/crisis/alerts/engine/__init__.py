@@ -1,1 +1,1 @@
-"""Pure computation on alerts: translated phrases, areas, texts to paste and CAP XML. No Django."""
+"""Pure computation on alerts: translated phrases, the orders that words give, and texts to paste. No Django."""
