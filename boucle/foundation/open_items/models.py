@@ -59,9 +59,6 @@ class Item(models.Model):
             models.Index(fields=["list_rank", "late_from", "since", "record_id"], name="item_order"),
         ]
 
-    def __str__(self) -> str:
-        return self.key
-
     @property
     def unattended_since(self) -> datetime | None:
         now = clock.now()
@@ -79,6 +76,3 @@ class Change(models.Model):
 
     class Meta:
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return self.watch

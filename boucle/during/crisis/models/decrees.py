@@ -39,6 +39,3 @@ class Decree(models.Model):
                 violation_error_message=_("Another order has this number."),
             )
         ]
-
-    def __str__(self) -> str:
-        return self.reference

@@ -29,9 +29,6 @@ class Escalation(models.Model):
     class Meta:
         ordering = ["id"]
 
-    def __str__(self) -> str:
-        return self.key
-
     def still_applies_to(self, item: OpenItem | Item) -> bool:
         """Return False if staff must be notified about the item again from the start.
 

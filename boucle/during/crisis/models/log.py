@@ -135,6 +135,3 @@ class LogFile(models.Model):
 
     class Meta:
         ordering = ["id"]
-
-    def __str__(self) -> str:
-        return self.name

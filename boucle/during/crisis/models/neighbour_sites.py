@@ -78,9 +78,6 @@ class ResourceRequest(models.Model):
             ),
         ]
 
-    def __str__(self) -> str:
-        return self.name
-
     @property
     def party(self) -> NeighbourSite | Territory:
         party = self.neighbour or self.partner
@@ -121,6 +118,3 @@ class RequestStep(models.Model):
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["request", "kind"], name="request_step_once")]
         indexes = [models.Index(fields=["next_at"], condition=Q(next_at__isnull=False), name="request_step_due")]
-
-    def __str__(self) -> str:
-        return self.kind

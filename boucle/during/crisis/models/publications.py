@@ -70,9 +70,6 @@ class SituationReport(models.Model):
             ),
         ]
 
-    def __str__(self) -> str:
-        return str(self.number or self.uid)
-
 
 class Reader(models.Model):
     """A recipient of a territory's situation reports. `function` is a job title."""
@@ -84,9 +81,6 @@ class Reader(models.Model):
 
     class Meta:
         ordering = ["function", "id"]
-
-    def __str__(self) -> str:
-        return self.function
 
 
 class PublicAlert(StreetList):
@@ -144,9 +138,6 @@ class PublicAlert(StreetList):
                 violation_error_message=_("The approver must be different from the author."),
             ),
         ]
-
-    def __str__(self) -> str:
-        return self.event
 
     def list_limits(self) -> list[Territory]:
         return list(self.communes.all())

@@ -27,9 +27,6 @@ class Resource(models.Model):
     class Meta:
         ordering = ["id"]
 
-    def __str__(self) -> str:
-        return self.name
-
 
 class Commitment(models.Model):
     """Units of a resource that are committed or out of service, until they are released."""

@@ -49,6 +49,3 @@ class Seat(models.Model):
                 violation_error_message=_("Somebody fills one role at a time."),
             )
         ]
-
-    def __str__(self) -> str:
-        return self.role

@@ -102,9 +102,6 @@ class Signal(models.Model):
             models.Index(fields=["merged_into"], condition=Q(merged_into__isnull=False), name="signal_merged"),
         ]
 
-    def __str__(self) -> str:
-        return self.title
-
     @property
     def discreet_title(self) -> str:
         """Its own title is the start of a message."""
@@ -167,9 +164,6 @@ class Message(Addressed):
             models.Index(fields=["case"], condition=Q(case__isnull=False), name="message_case"),
         ]
 
-    def __str__(self) -> str:
-        return self.text[:60]
-
     @property
     def is_dispatch(self) -> bool:
         """Whether it only records that a team was sent to a case. Older ones have no id."""
@@ -204,9 +198,6 @@ class SimilarityKey(models.Model):
         db_table = "watch_likenesskey"
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["room", "value", "signal"], name="likeness_key_once")]
-
-    def __str__(self) -> str:
-        return str(self.value)
 
 
 class Check(models.Model):

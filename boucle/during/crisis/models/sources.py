@@ -89,9 +89,6 @@ class ExternalAlert(models.Model):
         ordering = ["-sent_at", "-id"]
         constraints = [models.UniqueConstraint(fields=["source", "identifier"], name="outside_alert_once")]
 
-    def __str__(self) -> str:
-        return self.identifier
-
 
 class GaugeReading(models.Model):
     source = models.ForeignKey(Source, models.CASCADE, related_name="readings")
@@ -101,9 +98,6 @@ class GaugeReading(models.Model):
     class Meta:
         ordering = ["measured_at"]
         constraints = [models.UniqueConstraint(fields=["source", "measured_at"], name="gauge_reading_once")]
-
-    def __str__(self) -> str:
-        return f"{self.measured_at} {self.height_mm}"
 
     @property
     def metres(self) -> float:
@@ -115,9 +109,6 @@ class ServiceQuota(models.Model):
 
     type = models.CharField(max_length=8, choices=SourceType.choices, unique=True, db_column="variety")
     next_at = models.DateTimeField()
-
-    def __str__(self) -> str:
-        return self.type
 
 
 class Proposal(models.Model):
@@ -152,9 +143,6 @@ class Proposal(models.Model):
             )
         ]
 
-    def __str__(self) -> str:
-        return self.reason
-
     @property
     def is_met(self) -> bool:
         return self.ended_at is None and self.cleared_at is None
@@ -175,6 +163,3 @@ class Worsening(models.Model):
     class Meta:
         ordering = ["-raised_at", "-id"]
         constraints = [models.UniqueConstraint(fields=["situation", "cause"], name="worsening_once")]
-
-    def __str__(self) -> str:
-        return self.reason

@@ -20,9 +20,6 @@ class Team(models.Model):
     class Meta:
         ordering = ["name", "id"]
 
-    def __str__(self) -> str:
-        return self.name
-
     @property
     def path(self) -> str:
         """The team's private link, or "" if it is disabled."""

@@ -36,9 +36,6 @@ class Zone(StreetList):
     class Meta:
         ordering = ["pk"]
 
-    def __str__(self) -> str:
-        return self.title
-
     @property
     def is_order(self) -> bool:
         return self.kind in ORDER_KINDS
