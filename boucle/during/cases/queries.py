@@ -271,8 +271,8 @@ def search(situation: Situation, query: str) -> QuerySet[Case]:
     return rank(with_current(Case.objects.filter(pk__in=found), situation).exclude(IS_RELEASED))
 
 
-def select_overlapping(situation: Situation, access: GroupAccess = GroupAccess.ACT) -> QuerySet[Situation]:
-    return Situation.objects.filter(pk__in=list_overlapping_ids(situation, access))
+def select_overlapping(situation: Situation) -> QuerySet[Situation]:
+    return Situation.objects.filter(pk__in=list_overlapping_ids(situation))
 
 
 def list_overlapping_ids(situation: Situation, access: GroupAccess = GroupAccess.ACT) -> list[int]:

@@ -1,7 +1,7 @@
 """The open items by kind, for the handover, the closing page, reports and reminders."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlencode
@@ -66,7 +66,6 @@ def list_open_items(
     user: accounts_queries.AnyUser | None = None,
     limit: int = 5,
     kind: str = "",
-    offset: int = 0,
 ) -> list[ItemGroup]:
     """Return the items of `worklist.select_items`, grouped by kind. Groups that contain emergencies come first."""
     items = worklist.select_items(situation, user)
@@ -74,7 +73,7 @@ def list_open_items(
     stored: list[Item] = []
     for name, count in counts.items():
         size = limit and max(limit, min(count["urgent_count"], MAX_URGENT_SHOWN))
-        stored += items.filter(kind=name).order_by("-is_urgent", "rank", *worklist.ORDER)[offset : offset + size]
+        stored += items.filter(kind=name).order_by("-is_urgent", "rank", *worklist.ORDER)[:size]
     situation_id = situation.pk if situation else None
     rows = worklist.prepare_rows(ranking.load_rows(stored, situation_id), user)
     groups = [
@@ -123,10 +122,9 @@ def count_emergencies(groups: Iterable[ItemGroup]) -> ScopedCount:
     return sum((group.scoped_urgent for group in groups if group.kind != "task"), ScopedCount())
 
 
-def select_unattended(territory_ids: Collection[int] = ()) -> QuerySet[Item]:
-    """Select the unattended items of these territories, or else of the whole site, except those of exercises."""
-    items = worklist.select_items().filter(attend_at__lte=clock.now()).order_by("rank", *worklist.ORDER)
-    return items.filter(territory__in=territory_ids) if territory_ids else items
+def select_unattended() -> QuerySet[Item]:
+    """Select the unattended items of the whole site, except those of exercises."""
+    return worklist.select_items().filter(attend_at__lte=clock.now()).order_by("rank", *worklist.ORDER)
 
 
 def _count_by_kind(items: QuerySet[Item], situation: Situation | None) -> dict[str, dict[str, int]]:

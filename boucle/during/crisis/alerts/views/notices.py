@@ -48,9 +48,7 @@ def notice_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     is_exercise = search_filter.situation is not None and layout.is_exercise_or_test(search_filter.situation.nature)
     context = {
         "place": territory,
-        "asked": search_filter,
         "filter_warnings": warnings,
-        "page": page,
         "rows": [(number, row, row.own) for number, row in enumerate(page.rows, numbered.first)],
         "first": numbered.first,
         "next": numbered.next,

@@ -53,22 +53,17 @@ UNNAMED = CaseDraft(kind=CaseKind.HOUSEHOLD, name="")
 
 
 @transaction.atomic
-def add_case(
-    *, situation: Situation, draft: CaseDraft, report: Report, form_key: UUID, place: Territory | None = None
-) -> Case:
-    """List a case that staff or a resident describes. A form that is sent twice counts once.
-
-    `place` is a resident's commune, or their group if they named none.
-    """
+def add_case(*, situation: Situation, draft: CaseDraft, report: Report, form_key: UUID) -> Case:
+    """List a case that staff or a resident describes. A form that is sent twice counts once."""
     origin = "self" if report.source == StatusSource.SELF else "staff"
     key = f"{origin}:{form_key}"
-    case, is_new = add_row(situation=situation, draft=draft, key=key, place=place)
+    case, is_new = add_row(situation=situation, draft=draft, key=key)
     return reports.record(case=case, report=report) if is_new else case
 
 
-def add_row(*, situation: Situation, draft: CaseDraft, key: str, place: Territory | None = None) -> tuple[Case, bool]:
+def add_row(*, situation: Situation, draft: CaseDraft, key: str) -> tuple[Case, bool]:
     """List a row under the orders in force, unless its key is known. Return it, and whether it is new."""
-    new = build_row(situation, draft, key, place)
+    new = build_row(situation, draft, key, None)
     [case] = add_rows(situation=situation, rows=[new])
     return case, case is new
 
