@@ -4,7 +4,7 @@ from django.urls import path
 
 from boucle.during.crisis import views
 from boucle.during.crisis.alerts.subscribers import views as subscribers_views
-from boucle.during.crisis.alerts.views import entrance, notices, public, staff
+from boucle.during.crisis.alerts.views import notices, public, staff
 from boucle.during.crisis.enums import VerificationLevel
 from boucle.during.crisis.group import views as group_views
 from boucle.during.crisis.log import entry_views
@@ -184,7 +184,7 @@ patterns = [  # staff routes
     path("room/<int:number>/orders/<int:pk>/", decrees.decree_detail, name="order"),
     # Alerts
     path("room/<int:number>/alerts/", staff.alert_list, name="alerts"),
-    path("room/<int:number>/inform/", entrance.choose_instruction, name="inform"),
+    path("room/<int:number>/inform/", staff.choose_instruction, name="inform"),
     path("room/<int:number>/alerts/new/", orders_views.create_alert, name="write_alert"),
     path("room/<int:number>/alerts/<int:alert_id>/", staff.alert_detail, name="alert"),
     path("room/<int:number>/alerts/<int:alert_id>/change/", orders_views.edit_alert, name="change_alert"),

@@ -7,7 +7,7 @@ from datetime import datetime
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis.alerts import named_shelters
+from boucle.during.crisis.alerts import named_shelters, queries
 from boucle.during.crisis.enums import CapMessageType, Topic, ZoneKind
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Notice, PublicAlert, Shelter, Zone
@@ -127,7 +127,7 @@ def _list_road_notices(territory: Territory, alert: PublicAlert) -> list[tuple[s
 
 def _get_first_written_at(alert: PublicAlert) -> datetime:
     """Return when the alert's first version was written. Later versions usually repeat its text."""
-    return _get_first_written_at(alert.follows) if alert.follows else alert.written_at
+    return queries.find_first_version(alert).written_at
 
 
 def _concerns(alert: PublicAlert, stretch: Stretch) -> bool:

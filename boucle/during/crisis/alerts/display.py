@@ -311,7 +311,7 @@ def _correct_steps(alert: PublicAlert, steps: Sequence[str], language: str) -> l
         label = phrases.get_phrase("shelter", language)
         start = tokenize(f"{label} {shelter.name}")  # of the preset instruction, which another shelter's replaces
         if other := named_shelters.find_replacement(place, steps):
-            corrected.append(phrases.join_with_colon(label, other, language))
+            corrected.append(phrases.format_shelter_step(other, language))
         if not (named_shelters.find_replacement(place) and tokenize(step)[: len(start)] == start):
             with _use_language(language):
                 corrected.append(f"{_get_warning(shelter) % {'name': shelter.name}} « {step} »")

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Mapping, Sequence
-from datetime import datetime
 from typing import Any
 
 from django import forms
@@ -14,6 +13,7 @@ from boucle.during.crisis.alerts.actions.publication import AlertDraft
 from boucle.during.crisis.alerts.engine import phrases, responses
 from boucle.during.crisis.alerts.evacuations import Exclusion
 from boucle.during.crisis.enums import CapCertainty, CapSeverity, CapUrgency
+from boucle.during.crisis.forms import SeenField
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.maps.fields import add_hazard_zone_field
 from boucle.foundation.core import clock, text
@@ -54,7 +54,7 @@ class PresetStepsField(forms.MultipleChoiceField):
 
 class AlertForm(StreetsMixin, forms.Form):
     uid = FormKeyField()
-    seen = forms.CharField(widget=forms.HiddenInput, required=False, max_length=40)  # the draft's `written_at`
+    seen = SeenField(required=False)  # the draft's `written_at`
     event = forms.ChoiceField(label=gettext_lazy("Event"))
     headline = LineField(
         label=gettext_lazy("Title"),
@@ -395,12 +395,6 @@ class AlertForm(StreetsMixin, forms.Form):
             "description": description,
             "steps": [*phrases.list_step_labels(data["ready"], language), *_split_steps(steps)],
         }
-
-    def clean_seen(self) -> datetime | None:
-        try:
-            return datetime.fromisoformat(self.cleaned_data["seen"])
-        except ValueError:
-            return None
 
 
 class ApprovalForm(forms.Form):

@@ -69,24 +69,19 @@ def with_open_shelters(room: Room, initial: dict[str, Any]) -> dict[str, Any]:
     Shelter instructions copied from an earlier alert are removed first.
     """
     shelters = shelters_queries.list_available(room)
-    addresses = {
-        each: shelters_queries.format_address(each, room.situation.territory) for each in shelters[:MAX_SHELTERS]
-    }
-    names = [", ".join(filter(None, [each.name, address])) for each, address in addresses.items()]
+    names = [shelters_queries.format_place(each, room.situation.territory) for each in shelters[:MAX_SHELTERS]]
     main = phrases.list_languages(room.situation.territory.country)[0][0]
     fields = {"steps": main} | {f"steps_{code}": code for code in initial.get("languages", ()) if code != main}
     result = without_shelters(initial)
     for name, language in fields.items():
-        added = [phrases.join_with_colon(phrases.get_phrase("shelter", language), each, language) for each in names]
+        added = [phrases.format_shelter_step(each, language) for each in names]
         result[name] = "\n".join([*result.get(name, "").splitlines(), *added])
     return result
 
 
 def without_shelters(initial: dict[str, Any]) -> dict[str, Any]:
     languages = phrases.load_phrases()["languages"]
-    prefixes = tuple(
-        fold(phrases.join_with_colon(phrases.get_phrase("shelter", each), "", each)).rstrip() for each in languages
-    )
+    prefixes = tuple(fold(phrases.format_shelter_step("", each)).rstrip() for each in languages)
     return initial | {
         name: "\n".join(step for step in steps.splitlines() if not fold(step).startswith(prefixes))
         for name, steps in initial.items()

@@ -27,7 +27,7 @@ def find_replacement(territory: Territory, steps: Iterable[str] = ()) -> str:
         return ""
     exposed = shelters_queries.list_exposed_ids(territory) if len(available) > 1 else []
     shelter = min(available, key=lambda each: (each.pk in exposed, each.territory_id != territory.pk))
-    return ", ".join(filter(None, [shelter.name, shelters_queries.format_address(shelter, territory)]))
+    return shelters_queries.format_place(shelter, territory)
 
 
 def list_named(alert: PublicAlert) -> list[Shelter]:

@@ -196,9 +196,8 @@ class LocalizedOrder:
         shelter = self._shelter
         if shelter is None or named_shelters.search(named_shelters.normalize(" ".join(steps)), [shelter]):
             return steps
-        address = shelters_queries.format_address(shelter, self.orders[0].area.territory)
-        where = ", ".join(filter(None, [shelter.name, address]))
-        step = phrases.join_with_colon(phrases.get_phrase("shelter", text.language), where, text.language)
+        where = shelters_queries.format_place(shelter, self.orders[0].area.territory)
+        step = phrases.format_shelter_step(where, text.language)
         return [*steps[:1], step, *steps[1:]]
 
     @cached_property

@@ -95,7 +95,7 @@ class PublicAlert(StreetList):
     type = models.CharField(max_length=6, choices=CapMessageType.choices, default=CapMessageType.ALERT)
     follows = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="followed_by")
     zone = models.ForeignKey(Zone, models.SET_NULL, null=True, blank=True, related_name="alerts")  # its order
-    # Of a draft: the order that approving it gives or widens. See `alerts.orders.proposals.Proposal`.
+    # Of a draft: the order that approving it gives or widens. See `alerts.proposals.Proposal`.
     proposal = models.JSONField(null=True, blank=True)
     category = models.CharField(max_length=9, default="Safety")
     event = models.CharField(max_length=120)

@@ -162,7 +162,7 @@ class OrderForm(AlertForm):
             if isinstance(shelter, Shelter):
                 address = shelters_queries.format_address(shelter, self.place)
             place = ", ".join(filter(None, [shelter.name, address]))
-            text["steps"].append(phrases.join_with_colon(phrases.get_phrase("shelter", language), place, language))
+            text["steps"].append(phrases.format_shelter_step(place, language))
         return text
 
     def build_draft(self) -> AlertDraft:

@@ -94,6 +94,10 @@ def format_address(shelter: Shelter, reader: Territory) -> str:
     return text.join_address(shelter.address, shelter.territory.name) if is_elsewhere else shelter.address
 
 
+def format_place(shelter: Shelter, reader: Territory) -> str:
+    return ", ".join(filter(None, [shelter.name, format_address(shelter, reader)]))
+
+
 def _get_shelter_area(shelter: Shelter) -> list[int]:
     return [shelter.room.situation.territory_id]
 

@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 from django.utils import translation
 from django.utils.translation import gettext as _
@@ -14,6 +14,7 @@ from boucle.during.crisis.sources import queries as sources_queries
 from boucle.during.crisis.sources.presets import OFFICIAL_SITES
 from boucle.during.crisis.views import get_watched_territory
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.views import layout
@@ -57,9 +58,7 @@ def alert_feed(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_safe
 def alert_cap(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     """Serve an alert as CAP 1.2 at a permanent URL. An exercise's file is available only in its room."""
-    alert = queries.find_public(uid)
-    if alert is None:
-        raise Http404
+    alert = or_404(queries.find_public(uid))
     response = HttpResponse(exports.render_cap(alert), content_type=exports.CAP_CONTENT_TYPE)
     response["Access-Control-Allow-Origin"] = "*"  # open data: any page may read it
     return page_cache.mark_public(response, alert.room.situation.territory)

@@ -1,4 +1,4 @@
-"""Staff views of a room's alerts: list, form, detail, approval and download."""
+"""Staff views of a room's alerts: entrance, list, form, detail, approval and download."""
 
 from typing import Any
 
@@ -32,6 +32,17 @@ from boucle.during.crisis.views import RoomContext, build_page_context, render_r
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import downloads, form_pages
 from boucle.foundation.core.params import parse_int
+from boucle.foundation.core.shortcuts import or_404
+
+
+@room_view("GET")
+def choose_instruction(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
+    """Ask whether residents must leave, stay in or only be informed, and offer the plans' prepared messages."""
+    messages = [
+        (key, message, initial_data.detect_order_kind(message))
+        for key, message in initial_data.list_preset_messages(ctx.room)
+    ]
+    return render_room(request, ctx, "crisis/alerts/inform.html", {"preset_messages": messages})
 
 
 @room_view("GET")
@@ -143,9 +154,7 @@ def download_alert(request: HttpRequest, ctx: RoomContext, alert_id: int) -> Htt
 
 
 def get_alert_or_404(ctx: RoomContext, number: int) -> PublicAlert:
-    alert = queries.find_alert(ctx.room, number)
-    if alert is None:
-        raise Http404
+    alert = or_404(queries.find_alert(ctx.room, number))
     alert.room = ctx.room
     return alert
 

@@ -61,7 +61,7 @@ def iter_subscribers(impact: Impact, subscribers: Iterable[AlertSubscriber]) -> 
 
 
 def build_subscriber(situation: Situation, subscriber: AlertSubscriber) -> Case:
-    numbers = [subscriber.destination] * (subscriber.channel in (AlertChannel.SMS, AlertChannel.CALL))
+    numbers = [subscriber.destination] * (subscriber.channel in BY_PHONE)
     numbers += subscriber.other_numbers
     identity = listing.describe(situation, subscriber.name, numbers, subscriber.location, subscriber.remarks)
     return Case(

@@ -28,7 +28,7 @@ def format_authority(territory: Territory) -> str:
 
 
 def build_text(territory: Territory, kind: str, data: Mapping[str, Any], repeals: Decree | None) -> str:
-    """Return an order's paragraphs, one per line. `data` is the cleaned data of an `OrderForm`."""
+    """Return an order's paragraphs, one per line. `data` is the cleaned data of a `DecreeForm`."""
     model = _load_models()["kinds"][kind]
     country = _load_models()[_get_country(territory)]
     values = {name: value.rstrip(". ") for name, value in data.items() if isinstance(value, str)}

@@ -5,7 +5,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.db.models import Q
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -24,6 +24,7 @@ from boucle.during.crisis.signals.actions import outcomes
 from boucle.during.crisis.views import RoomContext, render_room, room_view
 from boucle.foundation.core import form_pages, phones
 from boucle.foundation.core.params import get_post_int, get_seen
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
@@ -69,11 +70,9 @@ def _render_case(
 def get_case(ctx: RoomContext, pk: int) -> Case:
     """Return the case that this row is part of. A closed crisis still leads to those that it has passed on."""
     situation = ctx.room.situation
-    row = (
+    row = or_404(
         queries.select_findable(situation).filter(pk=pk).first() or situation.held_cases.filter(continued_as=pk).first()
     )
-    if row is None:
-        raise Http404
     cases = queries.with_current(Case.objects.select_related("zone", "taken_by", "territory"), situation)
     case = cases.get(pk=row.continued_as_id or row.pk)
     return cases.get(pk=case.merged_into_id) if case.merged_into_id else case

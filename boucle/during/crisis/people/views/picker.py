@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -21,6 +21,7 @@ from boucle.during.crisis.views import RoomContext, room_view, staff_view
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import page_cache, text
 from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations.models import Situation
 
 ORDER_LABELS = {
@@ -43,9 +44,7 @@ def offer_cases(request: HttpRequest, ctx: RoomContext) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def offer_cases_by_link(request: HttpRequest, pk: int, key: str) -> HttpResponse:
     """Offer the people whom a shelter expects to the holders of its link, without phone or house number."""
-    shelter = find_linked_shelter(pk, key)
-    if shelter is None:
-        raise Http404
+    shelter = or_404(find_linked_shelter(pk, key))
     return page_cache.mark_private(_answer(request, shelter.room.situation, None, shelter))
 
 

@@ -36,7 +36,7 @@ def send_due_pushes() -> int:
     alerts = PublicAlert.objects.in_bulk({each.alert_id for each in pushes})
     audiences = {pk: Audience(alert) for pk, alert in alerts.items()}
     # Updates share the topic of the original alert, so that a phone that is switched off gets only the latest.
-    tags = {pk: [alert, *alerts_queries.list_predecessors(alert)][-1].uid.hex for pk, alert in alerts.items()}
+    tags = {pk: alerts_queries.find_first_version(alert).uid.hex for pk, alert in alerts.items()}
     # Texts are built here, because a thread that queried the database would leave its connection open.
     sendings = [
         _prepare_sending(each.subscriber, alerts[each.alert_id], audiences[each.alert_id], tags[each.alert_id])
