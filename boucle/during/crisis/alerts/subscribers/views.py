@@ -147,10 +147,14 @@ def subscriber_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         messages.success(request, _("This subscription is deleted."))
         return redirect("crisis:subscribers", slug)
     form = EnrolForm(request.POST if action == "enrol" else None, territory=territory)
-    if form_pages.run_form_action(form, lambda: _enrol(request, form, user)):
-        return redirect("crisis:subscribers", slug)
     if action != "import" and "undo" not in request.POST:
-        return _render_list(request, territory, form, ImportForm())
+        return form_pages.form_page(
+            request,
+            form,
+            save=lambda _data: _enrol(request, form, user),
+            next_url=request.path,
+            render_form=lambda: _render_list(request, territory, form, ImportForm()),
+        )
     people = importer.SubscriberImporter(territory, user)
     return import_page(
         request,

@@ -4,14 +4,15 @@ from collections.abc import Mapping
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
 
 from boucle.during.crisis import rules
 from boucle.during.crisis.enums import DecreeKind, ZoneKind
 from boucle.during.crisis.models import Decree, Room
 from boucle.during.crisis.orders.decrees import actions, exports, queries, wording
 from boucle.during.crisis.orders.decrees.forms import DecreeForm, DecreeTextForm
-from boucle.during.crisis.views import RoomContext, render_room, room_view
+from boucle.during.crisis.views import RoomContext, build_room_renderer, render_room, room_view
 from boucle.foundation.core import form_pages, ids
 from boucle.foundation.core.params import parse_int
 
@@ -64,17 +65,23 @@ def create_decree(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
             **initial,
         }
     form = DecreeForm(posted, kind=kind, initial=initial)
-    review = None
-    status = form_pages.get_form_status(form) if form.errors else 200
-    if form.is_valid() and "back" not in request.POST:
-        text = wording.build_text(ctx.room.situation.territory, kind, form.cleaned_data, repeals)
-        review = DecreeTextForm(request.POST if "text" in request.POST else None, initial={"text": text})
-        data = form.cleaned_data | {"zone": zone if kind == DecreeKind.EVACUATION else None}
-        if saved := form_pages.run_form_action(review, lambda: _issue(ctx, kind, repeals, data, review)):
-            return redirect("crisis:order", ctx.room.pk, saved.result.pk)
-        status = form_pages.get_form_status(review)
-    context = {"form": form, "review": review, "kind": kind.label, "repeals": repeals, "step": 2 if review else 1}
-    return render_room(request, ctx, "crisis/decrees/form.html", context, status=status)
+    template = "crisis/decrees/form.html"
+    context = {"form": form, "kind": kind.label, "repeals": repeals, "step": 1}
+    if not form.is_valid() or "back" in request.POST:
+        status = form_pages.get_form_status(form) if form.errors else 200
+        return render_room(request, ctx, template, context, status=status)
+    text = wording.build_text(ctx.room.situation.territory, kind, form.cleaned_data, repeals)
+    review = DecreeTextForm(request.POST if "text" in request.POST else None, initial={"text": text})
+    facts = form.cleaned_data | {"zone": zone if kind == DecreeKind.EVACUATION else None}
+    return form_pages.form_page(
+        request,
+        review,
+        save=lambda data: _issue(ctx, kind, repeals, facts | data),
+        next_url=lambda decree: reverse("crisis:order", args=[ctx.room.pk, decree.pk]),
+        template=template,
+        renderer=build_room_renderer(ctx),
+        get_context=lambda: context | {"review": review, "step": 2},
+    )
 
 
 def _parse_kind(request: HttpRequest, room: Room) -> tuple[DecreeKind, Decree | None]:
@@ -96,13 +103,11 @@ def _build_initial(request: HttpRequest, room: Room, kind: DecreeKind, repeals: 
     return initial
 
 
-def _issue(
-    ctx: RoomContext, kind: DecreeKind, repeals: Decree | None, data: dict[str, Any], review: DecreeTextForm
-) -> Decree:
+def _issue(ctx: RoomContext, kind: DecreeKind, repeals: Decree | None, data: dict[str, Any]) -> Decree:
     draft = actions.DecreeDraft(
         kind=kind,
         repeals=repeals,
-        text=review.cleaned_data["text"],
+        text=data["text"],
         ends_at=data.get("ends_at"),
         **{name: data[name] for name in ("form_key", "commune", "subject", "reason", "signatory", "reference", "zone")},
     )

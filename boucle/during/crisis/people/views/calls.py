@@ -1,7 +1,5 @@
 """Phone the next person on the list, and start a round of calls."""
 
-from http import HTTPStatus
-
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
@@ -33,19 +31,17 @@ def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpRespons
 def start_round(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Start a round of calls and visits, and set how often it repeats."""
     url = reverse("crisis:people", args=[ctx.room.pk])
-    response = form_pages.form_page(
+    return form_pages.form_page(
         request,
         RoundForm,
         title=_("New round of calls"),
         lede=_("Earlier good news stops counting. Emergencies and people in shelters keep their status."),
         save=lambda data: rounds.start_round(room=ctx.room, user=ctx.user, script=RoundForm.get_script(), **data),
-        next_url=url,
+        next_url=lambda _saved: redirect_to_next_call(request, ctx) if "at_once" in request.POST else url,
         form_options={"initial": {"hours": ctx.room.round_hours}},
         submit_label=_("Start the calls"),
         cancel_url=url,
     )
-    is_calling = response.status_code == HTTPStatus.FOUND and "at_once" in request.POST
-    return redirect_to_next_call(request, ctx) if is_calling else response
 
 
 @room_view("GET", "POST")

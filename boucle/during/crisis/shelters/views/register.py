@@ -135,17 +135,25 @@ def _serve_register(
     initial = household and {**vars(household), "location": household.location}
     form = HouseholdForm(post if "name" in post else None, territory=territory, country=country, initial=initial)
     paper = PaperForm(post if "lines" in post else None, territory=territory, country=country, auto_id="paper_%s")
-    if form_pages.run_form_action(form, lambda: _save_household(request, shelter, household, user, form)):
-        return redirect(request.path)
-    if paper.is_checked and form_pages.run_form_action(paper, lambda: _save_paper(request, shelter, user, paper)):
-        return redirect(request.path)
-    unsaved = [*([_build_unvalidated_draft(post)] if form.is_bound else []), *paper.list_unsaved_drafts()]
-    if unsaved and register.report_unsaved_danger(shelter=shelter, drafts=unsaved):
-        _flash_danger(request)
-    context = {"shelter": shelter, "form": form, "paper": paper, "edited": household}
-    if paper.is_bound:
-        return render_page(context | _build_preview(paper), form_pages.get_form_status(paper) if paper.errors else 200)
-    return render_page(context | _build_listing(request, shelter, user), form_pages.get_form_status(form))
+
+    def save(_data: dict[str, Any]) -> None:
+        if paper.is_checked:
+            _save_paper(request, shelter, user, paper)
+        else:
+            _save_household(request, shelter, household, user, form)
+
+    def show() -> HttpResponse:
+        unsaved = [*([_build_unvalidated_draft(post)] if form.is_bound else []), *paper.list_unsaved_drafts()]
+        if unsaved and register.report_unsaved_danger(shelter=shelter, drafts=unsaved):
+            _flash_danger(request)
+        context = {"shelter": shelter, "form": form, "paper": paper, "edited": household}
+        if paper.is_bound:
+            status = form_pages.get_form_status(paper) if paper.errors else 200
+            return render_page(context | _build_preview(paper), status)
+        return render_page(context | _build_listing(request, shelter, user), form_pages.get_form_status(form))
+
+    posted = paper if paper.is_checked else form
+    return form_pages.form_page(request, posted, save=save, next_url=request.path, render_form=show)
 
 
 def _build_unvalidated_draft(post: QueryDict) -> register.HouseholdDraft:
