@@ -24,10 +24,6 @@ class KeyFigure:
     tone: str = ""
     qualifier: Any = ""  # see `qualify`
 
-    @property
-    def value(self) -> str:
-        return format_count(self.count, self.qualifier)
-
 
 def build_state_figures(tally: Tally, url: str) -> dict[CaseState, KeyFigure]:
     """Return the six figures, or none if nobody is listed. `url` is that of the list of people."""
