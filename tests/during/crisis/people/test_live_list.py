@@ -20,6 +20,7 @@ from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.territories.addresses import reader
+from boucle.foundation.territories.queries import revision_cache
 from tests import scenes
 from tests.during.crisis.people import town
 from tests.during.crisis.people.live_list_helpers import register
@@ -94,6 +95,7 @@ def test_a_street_that_only_resembles_an_evacuated_one_is_never_taken_for_it(cre
         addresses.load([("1", "", name, *town.BRON, 45.73 + at / 100, 4.91) for at, name in enumerate(names)])
     else:
         crew.room.situation.territory.streets.all().delete()
+        revision_cache.entries.clear()  # the scene may have just been built, with its streets
     homes = {
         "Ivo": "1 allée du Moulin",
         "Kim": "1 rue du Bon-Air",
