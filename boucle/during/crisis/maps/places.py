@@ -200,7 +200,7 @@ def list_unlocated(room: Room) -> list[UnlocatedItem]:
     cases = _select_cases(room).filter(lat=None)
     items = [_describe_case(room, case) for case in cases[:MAX_UNLOCATED]]
     items += [
-        UnlocatedItem(zone.get_kind_display(), zone.title, reverse("crisis:zone", args=[room.pk, zone.pk]))
+        UnlocatedItem(zone.get_kind_display(), zone.title, reverse("crisis:zone", args=[zone.room_id, zone.pk]))
         for zone in _select_zones(room)
         if locate_zone(zone) is None
     ]

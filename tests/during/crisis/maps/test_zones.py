@@ -11,6 +11,7 @@ from playwright.sync_api import expect
 from boucle.before.dominos.power_cut import actions as power_cut_actions
 from boucle.before.town.enums import Content
 from boucle.commons.moderation.actions import close
+from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.actions import outdated, publication
 from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.maps.engine import shapes
@@ -26,7 +27,7 @@ from boucle.foundation.lifecycle import jobs
 from boucle.foundation.tasks.models import Task
 from tests import scenes
 from tests.during.crisis.maps.zones_helpers import HOUSES, list_names, post_zone, register
-from tests.factories import addresses, dominos, plan_entries, plans, rooms
+from tests.factories import addresses, dominos, plan_entries, plans, rooms, situations
 
 pytestmark = pytest.mark.django_db
 
@@ -67,6 +68,13 @@ def test_named_streets_are_published_and_ended_in_one_action_each_with_no_data(c
     act(client, zone, end=1)
     assert not Notice.objects.published().exists() and Notice.objects.get().until is not None
     assert crew.room.entries.filter(text__contains="Moulin").count() == 2
+
+
+def test_the_map_links_to_another_crisiss_zone_that_it_cannot_draw(client, crew):
+    post_zone(client, crew, kind="flood", streets="quai Bas")
+    storm = actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor))
+    [item] = client.get(reverse("crisis:map", args=[storm.pk])).context["unlocated"]
+    assert client.get(item.url).context["zone"] == Zone.objects.get()
 
 
 def test_a_drawing_finds_people_sites_subscribers_and_failures_and_acts_on_them(client, crew):
