@@ -28,11 +28,15 @@ class Offer:
 
     @property
     def key(self) -> str:
-        return f"{stored_labels.get_name(self.record)}-{self.record.pk}"
+        return build_key(self.record)
 
     @property
     def variety(self) -> str:
         return self.record.variety if isinstance(self.record, Equipment) else PLACES
+
+
+def build_key(record: Equipment | Refuge) -> str:
+    return f"{stored_labels.get_name(record)}-{record.pk}"
 
 
 def list_offers(territory: Territory, *, is_played: bool, is_for_places: bool) -> list[Offer]:

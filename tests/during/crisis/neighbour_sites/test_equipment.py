@@ -40,6 +40,19 @@ def render_card(valley):
     return Template("{% load loans %}{% group_requests group %}").render(context)
 
 
+def test_one_page_key_asks_once_for_each_record_and_each_content(valley):
+    same = {name: getattr(valley.pump, name) for name in ("town", "name", "variety", "ownership")}
+    twin = Equipment.objects.create(**same)
+    url = reverse("crisis:new_request", args=[valley.room.pk])
+    client = client_for(valley.bron.lead)
+    key = uuid4()
+    asked = [(valley.pump, "Au pont"), (valley.pump, "À la gare"), (twin, "Au pont")]
+    for means, note in asked * 2:
+        client.post(f"{url}?offer=means-{means.pk}", {"quantity": 1, "note": note, "form_key": key})
+    steps = RequestStep.objects.filter(request__is_incoming=True)
+    assert [(step.request.means, step.note) for step in steps] == asked
+
+
 def test_an_owner_without_a_crisis_is_notified_and_lends(valley):
     page = read_main(get(valley.bron, "resources", valley.room.pk))
     [row] = page.get("region", "Moyens proposés dans l’intercommunalité").names("listitem")

@@ -51,7 +51,8 @@ def ask(*, room: Room, user: User, draft: RequestDraft) -> Asked:
     lender = draft.record.town if draft.record else find_lending_group(borrower)
     if lender is None or lender == borrower:
         raise NotAllowedError(_("There is no group of communes to ask."))
-    uid = form_keys.derive(draft.form_key, room.pk, lender.pk, draft)
+    # The key already holds what was typed. The room and the record are in the form's URL.
+    uid = form_keys.derive(draft.form_key, room.pk, offers.build_key(draft.record) if draft.record else "")
     fields: dict[str, Any] = {"uid": uid, "is_exercise": is_played, "created_at": clock.now()}
     received = ResourceRequest(**fields, is_incoming=True, territory=lender, partner=borrower)
     steps.lock_rooms([room, steps.find_room(received)])
