@@ -471,7 +471,7 @@ def list_people_figures(rows: Iterable[ComparedFigure]) -> list[ComparedFigure]:
     return [row for row in rows if row.figure.group == PEOPLE]
 
 
-def list_highlights(rows: Iterable[ComparedFigure], limit: int = MAX_HIGHLIGHTS) -> list[ComparedFigure]:
+def list_highlights(rows: Iterable[ComparedFigure]) -> list[ComparedFigure]:
     """Return the figures that changed most since the last report or, if none changed, the first non-zero ones."""
     known = {row.figure.name: row for row in rows if row.figure.group not in ("more", "topics", PEOPLE, COMMUNES)}
     if (new := known.get("signals.reported")) and new.value == known["signals.unheld"].value:
@@ -479,7 +479,8 @@ def list_highlights(rows: Iterable[ComparedFigure], limit: int = MAX_HIGHLIGHTS)
     now = {name: row.figure.value or 0 for name, row in known.items()}
     before = {name: now[name] - row.difference for name, row in known.items() if row.difference is not None}
     changed = engine.rank_changes(before, now)
-    return [known[name] for name in changed[:limit]] or [row for row in known.values() if row.figure.value][:limit]
+    highlights = [known[name] for name in changed] or [row for row in known.values() if row.figure.value]
+    return highlights[:MAX_HIGHLIGHTS]
 
 
 @dataclass(frozen=True)

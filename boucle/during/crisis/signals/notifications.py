@@ -14,28 +14,25 @@ from boucle.foundation.messages.models import OutgoingEmail
 MAX_ANSWER_LENGTH = 500
 
 
-def notify_reporters(*, signal: Signal, answer: str = "") -> int:
-    """Email the verdict on a signal to the reporters who have not had it yet, and return how many.
+def notify_reporters(*, signal: Signal, answer: str = "") -> None:
+    """Email the verdict on a signal to the reporters who have not had it yet.
 
     If the verdict was retracted, only the reporters who had received it are told. Nothing is sent in an exercise.
     """
     if queries.is_exercise(signal.room):
-        return 0
+        return
     cancel_unsent_verdict_emails(signal)
     is_decided = signal.verification_level in DECIDED_LEVELS
-    count = 0
     for contribution in _select_reported(signal).select_related("territory", "author"):
         earlier = list(OutgoingEmail.objects.filter(dedupe__startswith=_build_key_prefix(contribution)).order_by("id"))
         if earlier[-1].context["rung"] != signal.verification_level if earlier else is_decided:
-            email = messages_actions.notify_author(
+            messages_actions.notify_author(
                 contribution=contribution,
                 template=Template.SIGNAL_CHECKED,
                 dedupe=f"{_build_key_prefix(contribution)}{signal.verification_level}:{len(earlier)}",
                 context={"rung": signal.verification_level},
                 once={"answer": text.clean(answer)[:MAX_ANSWER_LENGTH]},
             )
-            count += email is not None
-    return count
 
 
 def cancel_unsent_verdict_emails(signal: Signal) -> None:

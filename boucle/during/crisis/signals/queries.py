@@ -84,7 +84,6 @@ class VerificationState:
     is_mine: bool
     is_decided: bool
     has_enough_sources: bool  # True if it can be confirmed without a first-hand source
-    levels: list[tuple[VerificationLevel, bool]]  # in order, each with whether it is current
     checks: list[Check]  # latest first
     public: Notice | None  # the published notice
 
@@ -100,16 +99,6 @@ def get_verification_state(signal: Signal, user: User) -> VerificationState:
         is_mine=held and signal.holder_id == user.pk,
         is_decided=signal.verification_level in DECIDED_LEVELS,
         has_enough_sources=signal.source_count >= MIN_INDEPENDENT_SOURCES,
-        levels=[
-            (level, signal.verification_level == level)
-            for level in (
-                VerificationLevel.REPORTED,
-                VerificationLevel.CHECKING,
-                VerificationLevel.DENIED
-                if signal.verification_level == VerificationLevel.DENIED
-                else VerificationLevel.CONFIRMED,
-            )
-        ],
         checks=list(signal.checks.select_related("by").order_by("-id")),
         public=find_public_notice(signal),
     )

@@ -43,7 +43,6 @@ class CacheValidators:
 class FetchResult:
     """The result of one poll. `alerts` pairs each URL with its alert, or with None if the URL gave no usable alert."""
 
-    title: str = ""
     entries: Sequence[Entry] = ()
     alerts: Sequence[tuple[str, cap.Alert | None]] = ()
     validators: CacheValidators = CacheValidators()
@@ -134,7 +133,6 @@ def fetch_feed(source: Source) -> FetchResult:
     if feed.is_alerts:
         return FetchResult(is_alerts=True)
     return FetchResult(
-        title=feed.title,
         entries=feed.entries,
         ttl_minutes=feed.ttl_minutes,
         headers=response.headers,
@@ -214,7 +212,6 @@ def _fetch_listed_alerts(feed: feeds.Feed, known: Mapping[str, str], is_wanted: 
     alerts = [each for url in missing[:MAX_ALERTS] for each in _fetch_linked_alerts(url)]
     fetched = {url: versions[url] for url, _alert in alerts}
     return FetchResult(
-        title=feed.title,
         alerts=alerts,
         versions=fetched,
         ttl_minutes=feed.ttl_minutes,

@@ -123,13 +123,8 @@ class Handover:
     now: datetime
 
     @property
-    def count(self) -> int:
-        """Return the number of open items, not counting the recent urgent entries."""
-        return sum(number for number, _label in self.tally)
-
-    @property
-    def tally(self) -> list[tuple[int, str]]:
-        """Return (count, label) for each type of open item."""
+    def summary(self) -> str:
+        """Count each type of open item, apart from the recent urgent entries."""
         ticks = len(self.asked)
         counts = [
             (len(self.decisions), ngettext("%(count)s decision", "%(count)s decisions", len(self.decisions))),
@@ -137,12 +132,9 @@ class Handover:
             (len(self.questions), ngettext("%(count)s question", "%(count)s questions", len(self.questions))),
             (ticks, ngettext("%(count)s entry to acknowledge", "%(count)s entries to acknowledge", ticks)),
         ]
-        entries = [(count, label % {"count": count}) for count, label in counts if count]
-        return entries + [(group.count, f"{group.label.lower()} ({group.scoped})") for group in self.groups]
-
-    @property
-    def summary(self) -> str:
-        return ", ".join(label for _count, label in self.tally) or _("nothing")
+        labels = [label % {"count": count} for count, label in counts if count]
+        labels += [f"{group.label.lower()} ({group.scoped})" for group in self.groups]
+        return ", ".join(labels) or _("nothing")
 
 
 def load_handover(room: Room, *, limit: int = 10) -> Handover:

@@ -71,7 +71,9 @@ def test_wall_handover_and_staff_home_list_the_same_items(crew):
     for path in (room, "/moderation/"):
         page = get(crew.mayor, path)
         assert "Monter mes courses" in page and "1 urgence" in page and "En cours (2)" in page, path
-    assert load_handover(crew.room).count == 3
+    handover = load_handover(crew.room)
+    assert sum(group.count for group in handover.groups) == 3
+    assert handover.decisions + handover.promises + handover.questions + handover.asked == []
 
 
 def test_the_staff_home_shows_a_running_situation_even_with_nothing_open(crew):

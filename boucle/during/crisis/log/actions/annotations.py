@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
-from boucle.during.crisis.models import LogEntry, LogFile, Room, Strike, Tick
+from boucle.during.crisis.models import LogEntry, Room, Strike, Tick
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.attachments import Attachment
@@ -29,9 +29,7 @@ class AlreadyStruckError(NotAllowedError):
 
 
 @transaction.atomic
-def strike_entry(
-    *, entry: LogEntry, user: User, role: str, reason: str, correction: EntryDraft | None = None
-) -> Strike:
+def strike_entry(*, entry: LogEntry, user: User, role: str, reason: str, correction: EntryDraft | None = None) -> None:
     """Strike out an entry, leaving it readable, and add `correction` as its replacement if given.
 
     Submitting the same correction twice has no effect. Raises AlreadyStruckError if somebody else struck it out, and
@@ -41,7 +39,7 @@ def strike_entry(
     existing = Strike.objects.select_related("entry", "correction").filter(entry=entry).first()
     if existing is not None:
         if correction is not None and existing.correction is not None and existing.correction.uid == correction.uid:
-            return existing
+            return
         raise AlreadyStruckError(existing)
     cleaned_reason = text.clean_line(reason)[:MAX_REASON_LENGTH]
     if not cleaned_reason:
@@ -50,10 +48,9 @@ def strike_entry(
     if correction is not None:
         draft = replace(correction, happened_at=correction.happened_at or entry.happened_at)
         new_entry = entries.create_entry(room=room, draft=draft, user=user, role=role)
-    strike = Strike.objects.create(entry=entry, correction=new_entry, reason=cleaned_reason, at=clock.now(), by=user)
+    Strike.objects.create(entry=entry, correction=new_entry, reason=cleaned_reason, at=clock.now(), by=user)
     number = new_entry.number if new_entry else None
     live_actions.broadcast(room.channel, what="strike", number=entry.number, correction=number)
-    return strike
 
 
 @transaction.atomic
@@ -72,26 +69,24 @@ def restore_strike(*, entry: LogEntry, user: User, reason: str, correction: LogE
 
 
 @transaction.atomic
-def acknowledge_entry(*, entry: LogEntry, user: User, role: str) -> Tick:
+def acknowledge_entry(*, entry: LogEntry, user: User, role: str) -> None:
     """Acknowledge an entry on behalf of a role; idempotent. The role must be in the entry's `asked_roles`."""
     room = _lock_open_room(entry.room, user)
     asked_role = next((name for name in entry.asked_roles if text.fold(name) == text.fold(role)), "")
     if not asked_role:
         raise NotAllowedError(_("This entry is not for your role: first enter your role in the crisis team."))
-    tick, is_new = Tick.objects.get_or_create(entry=entry, role=asked_role, defaults={"at": clock.now(), "by": user})
+    _tick, is_new = Tick.objects.get_or_create(entry=entry, role=asked_role, defaults={"at": clock.now(), "by": user})
     if is_new:
         live_actions.broadcast(room.channel, what="tick", number=entry.number, role=asked_role)
-    return tick
 
 
 @transaction.atomic
-def attach_files(*, entry: LogEntry, user: User, attachments: Sequence[Attachment]) -> list[LogFile]:
+def attach_files(*, entry: LogEntry, user: User, attachments: Sequence[Attachment]) -> None:
     room = _lock_open_room(entry.room, user)
     if not attachments:
         raise NotAllowedError(_("Choose a file."))
-    saved = entries.save_attachments(entry, attachments)
+    entries.save_attachments(entry, attachments)
     live_actions.broadcast(room.channel, what="file", number=entry.number)
-    return saved
 
 
 def _lock_open_room(room: Room, user: User) -> Room:

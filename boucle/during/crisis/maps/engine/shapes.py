@@ -41,8 +41,8 @@ def load_shape(geometry: Mapping[str, Any]) -> Shape:
     return shapely.geometry.shape(geometry)
 
 
-def add_margin(shape: Shape, metres: int = MARGIN_METRES) -> Shape:
-    grown = shape.buffer(metres * METRE, quad_segs=4)
+def add_margin(shape: Shape) -> Shape:
+    grown = shape.buffer(MARGIN_METRES * METRE, quad_segs=4)
     shapely.prepare(grown)
     return grown
 

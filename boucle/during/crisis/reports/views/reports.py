@@ -126,7 +126,6 @@ def build_report_context(report: SituationReport) -> dict[str, Any]:
         "confidence": dict(CONFIDENCES).get(CapCertainty(report.confidence))
         if report.confidence != CapCertainty.UNKNOWN
         else "",
-        "formats": EXPORTERS,
     }
 
 

@@ -254,8 +254,8 @@ def _set_level(
     role: str = "",
     note: str = "",
     messages: Collection[int] = (),
-) -> Check:
-    check = Check.objects.create(
+) -> None:
+    Check.objects.create(
         signal=signal,
         source=signal.verification_level,
         target=level,
@@ -278,4 +278,3 @@ def _set_level(
     text = f"{template % {'title': signal.title}} {note}".strip()
     entries.create_entry(room=signal.room, draft=EntryDraft(text, signal=signal), user=user, role=role)
     live_actions.broadcast(signal.room.channel, what="signal", id=signal.pk)
-    return check

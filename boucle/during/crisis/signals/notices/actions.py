@@ -61,7 +61,7 @@ def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role:
     else:
         notice = Notice.objects.get(pk=_create_notice(locked, cleaned, user).pk)
         template = site_gettext("Notice published: “%(title)s”.")
-    _log_and_broadcast(locked.room, locked, template % {"title": cleaned["title"]}, user, role)
+    _log_and_broadcast(locked, template % {"title": cleaned["title"]}, user, role)
     return notice
 
 
@@ -139,9 +139,7 @@ def end_notice(*, notice: Notice, user: User, role: str = "") -> Notice:
     if row.state != State.PUBLISHED:
         raise NotAllowedError(_("This information is no longer shown: it has ended or been withdrawn."))
     archive_as_over(notice=notice, user=user)
-    _log_and_broadcast(
-        locked.room, locked, site_gettext("End published: “%(title)s”.") % {"title": row.title}, user, role
-    )
+    _log_and_broadcast(locked, site_gettext("End published: “%(title)s”.") % {"title": row.title}, user, role)
     return notice
 
 
@@ -169,8 +167,8 @@ def publish_zone_notice(*, zone: Zone, user: User, content: dict[str, Any], poin
     lifecycle_actions.publish(contribution=row, by=Principal(user=user))
 
 
-def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:
-    """Archive the signal's published notices as unverifiable, in the caller's transaction. Return how many.
+def retract_notices(*, signal: Signal, user: User, role: str = "") -> None:
+    """Archive the signal's published notices as unverifiable, in the caller's transaction.
 
     Raises NotAllowedError if there is a notice to archive and the user may not publish.
     """
@@ -182,10 +180,7 @@ def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:
         )
     for row in rows:
         lifecycle_actions.archive(contribution=row, by=Principal(user=user), reason=Reason.UNVERIFIABLE)
-        _log_and_broadcast(
-            signal.room, signal, site_gettext("Publicly withdrawn: “%(title)s”.") % {"title": row.title}, user, role
-        )
-    return len(rows)
+        _log_and_broadcast(signal, site_gettext("Publicly withdrawn: “%(title)s”.") % {"title": row.title}, user, role)
 
 
 def invalidate_public_pages(signal: Signal) -> None:
@@ -215,7 +210,8 @@ def archive_denials(*, situation: Situation) -> None:
         lifecycle_actions.archive(contribution=row, by=SYSTEM, note=site_gettext("The situation is closed."))
 
 
-def _log_and_broadcast(room: Room, signal: Signal, text: str, user: User, role: str) -> None:
+def _log_and_broadcast(signal: Signal, text: str, user: User, role: str) -> None:
+    room = signal.room
     direction = Direction.INSIDE if queries.is_exercise(room) else Direction.OUT
     draft = EntryDraft(
         text, signal=signal, direction=direction, channel=Channel.WEB, recipient=site_gettext("the population")

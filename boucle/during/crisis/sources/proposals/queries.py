@@ -141,10 +141,6 @@ def select_undecided() -> QuerySet[Any]:
     return select_proposals().filter(declined_at=None, is_activated=False)
 
 
-def select_unacknowledged_worsenings(territory: Territory | None = None) -> QuerySet[Worsening]:
+def select_unacknowledged_worsenings(territory: Territory) -> QuerySet[Worsening]:
     rows = Worsening.objects.filter(acknowledged_at=None, situation__closed_at=None)
-    return (
-        rows.filter(territories_queries.match_granting([territory.pk], GroupAccess.NAMES, "situation__territory"))
-        if territory
-        else rows
-    )
+    return rows.filter(territories_queries.match_granting([territory.pk], GroupAccess.NAMES, "situation__territory"))
