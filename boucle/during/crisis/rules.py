@@ -33,6 +33,15 @@ def check_publish(room: Room, user: accounts_queries.AnyUser) -> None:
     accounts_rules.check_right(user, Right.DECIDE, territory_id=room.situation.territory_id, theme_id=None)
 
 
+def can_manage(territory: Territory, user: accounts_queries.AnyUser) -> bool:
+    """Return whether the user may manage the territory's sources, neighbouring sites, loans and report readers."""
+    return accounts_rules.can(user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
+
+
+def check_manage(territory: Territory, user: accounts_queries.AnyUser) -> None:
+    accounts_rules.check_right(user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
+
+
 def find_following_commune(situation: Situation, user: accounts_queries.AnyUser) -> Territory | None:
     """Return the member's own commune, if it lies in the group whose crisis this is."""
     inside = match_granting([situation.territory_id], GroupAccess.FIGURES)

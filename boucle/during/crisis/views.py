@@ -25,6 +25,7 @@ from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import View
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.form_pages import Renderer
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.live import queries as live_queries
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
@@ -115,6 +116,21 @@ def _reads_own_records(request: HttpRequest) -> bool:
     if match is None or (match.view_name == "crisis:log" and request.method == "POST"):
         return False
     return match.route.startswith(tuple(f"room/<int:number>/{each}/" for each in ("log", "reports", "orders")))
+
+
+def get_territory_and_user(request: HttpRequest, slug: str) -> tuple[Territory, User]:
+    """Check the same right as in a room, for a territory's staff page outside any crisis."""
+    territory = or_404(territories_queries.find_by_slug(slug))
+    current_user.check_room_right(request, territory.pk)
+    layout.set_page_context(request, territory, None)
+    return territory, current_user.get_member(request)
+
+
+def get_managed_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
+    territory = or_404(territories_queries.find_by_slug(slug))
+    rules.check_manage(territory, request.user)
+    layout.set_page_context(request, territory, None)
+    return territory, current_user.get_member(request)
 
 
 def get_watched_territory(slug: str) -> Territory:

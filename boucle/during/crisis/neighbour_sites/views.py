@@ -24,27 +24,27 @@ from boucle.during.crisis.neighbour_sites import forms, offers, queries
 from boucle.during.crisis.neighbour_sites.actions import loans, requests, sites
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.sources import coverage
-from boucle.during.crisis.sources.actions.sources import check_manage_sources
-from boucle.during.crisis.views import RoomContext, build_page_context, room_view, staff_view
+from boucle.during.crisis.views import (
+    RoomContext,
+    build_page_context,
+    get_managed_territory,
+    get_territory_and_user,
+    room_view,
+    staff_view,
+)
 from boucle.during.mutual_aid.policy.queries import find_help_phone
-from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import form_pages
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
 
 @staff_view("GET", "POST")
 def site_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Show a territory's neighbouring sites and its resource requests. A POST answers a request."""
-    territory = get_object_or_404(Territory, slug=slug)
-    current_user.check_room_right(request, territory.pk)
-    layout.set_page_context(request, territory, None)
+    territory, user = get_territory_and_user(request, slug)
     if request.method == "POST":
-        return _take_step(request, territory, None)
+        return _take_step(request, user, territory, None)
     return render(request, "crisis/neighbour_sites/list.html", _build_context(request, territory, None))
 
 
@@ -53,7 +53,7 @@ def room_site_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Show the neighbouring sites in a crisis; POST requests a resource or answers a request."""
     territory = ctx.room.situation.territory
     if forms.AnswerForm.parse(request)["request"] is not None:
-        return _take_step(request, territory, ctx.room)
+        return _take_step(request, ctx.user, territory, ctx.room)
     return form_pages.form_page(
         request,
         forms.AskForm,
@@ -66,10 +66,8 @@ def room_site_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     )
 
 
-def _take_step(request: HttpRequest, territory: Territory, room: Room | None) -> HttpResponseBase:
-    user = request.user
+def _take_step(request: HttpRequest, user: User, territory: Territory, room: Room | None) -> HttpResponseBase:
     form = forms.StepForm(request.POST)
-    assert isinstance(user, User)
     found = queries.select_requests(territory, room).filter(pk=forms.AnswerForm.parse(request)["request"]).first()
     if found is None:  # the group has passed it on
         messages.error(request, _("This request has changed meanwhile: check its steps."))
@@ -99,7 +97,7 @@ def _build_context(request: HttpRequest, territory: Territory, room: Room | None
         }
         for site in listed
     ]
-    can_decide = accounts_rules.can(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
+    can_decide = rules.can_manage(territory, request.user)
     can_ask = can_decide and any(site.is_on for site in listed)
     return {"place": territory, "rows": rows, "neighbours": neighbours, "can_decide": can_decide, "can_ask": can_ask}
 
@@ -166,11 +164,7 @@ def _flash_asked(request: HttpRequest, asked: loans.Asked) -> None:
 @staff_view("GET", "POST")
 def assign_request(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Choose whose equipment or shelter answers a request that a commune made to its group."""
-    group = get_object_or_404(Territory, slug=slug)
-    user = request.user
-    assert isinstance(user, User)
-    check_manage_sources(group, user)
-    layout.set_page_context(request, group, None)
+    group, user = get_managed_territory(request, slug)
     found = queries.select_requests(group, None).filter(pk=number).first()
     if found is None or found.partner is None or not queries.is_unassigned(found):
         messages.warning(request, _("This request has changed meanwhile: check its steps."))
@@ -195,11 +189,7 @@ def assign_request(request: HttpRequest, slug: str, number: int) -> HttpResponse
 @staff_view("GET", "POST")
 def edit_site(request: HttpRequest, slug: str, number: int | None = None) -> HttpResponseBase:
     """Add or edit a neighbouring site. Also show the URL and key that the other site needs."""
-    territory = get_object_or_404(Territory, slug=slug)
-    user = request.user
-    assert isinstance(user, User)
-    check_manage_sources(territory, user)
-    layout.set_page_context(request, territory, None)
+    territory, user = get_managed_territory(request, slug)
     own = NeighbourSite.objects.filter(territory=territory)
     site = NeighbourSite(territory=territory) if number is None else get_object_or_404(own, pk=number)
     initial = {name: getattr(site, name) for name in forms.SiteForm.base_fields}

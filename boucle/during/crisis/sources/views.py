@@ -4,13 +4,14 @@ from functools import partial
 from typing import Any
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.debug import sensitive_post_parameters
 
 from boucle.commons.imports.views import import_page
+from boucle.during.crisis import rules
 from boucle.during.crisis.enums import SourceType
 from boucle.during.crisis.models import Source
 from boucle.during.crisis.signals.rooms import list_open_situations
@@ -21,26 +22,9 @@ from boucle.during.crisis.sources.fetchers import FetchError
 from boucle.during.crisis.sources.forms import CommandForm, MessageImportForm, SourceForm, SourceUrlForm
 from boucle.during.crisis.sources.proposals import actions as proposals_actions
 from boucle.during.crisis.sources.proposals import queries as proposals_queries
-from boucle.during.crisis.views import staff_view
-from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.enums import Right
-from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
+from boucle.during.crisis.views import get_territory_and_user, staff_view
 from boucle.foundation.core import form_pages
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.situations.views import layout
-from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.models import Territory
-
-
-def get_territory_and_user(request: HttpRequest, slug: str) -> tuple[Territory, User]:
-    territory = territories_queries.find_by_slug(slug)
-    if territory is None:
-        raise Http404
-    current_user.check_room_right(request, territory.pk)
-    assert isinstance(request.user, User)
-    layout.set_page_context(request, territory, None)
-    return territory, request.user
 
 
 @staff_view("GET", "POST")
@@ -63,7 +47,7 @@ def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "lacks_borders": footprints.lacks_borders(territory),
         "stale": [source for source in coverage.get_coverage(territory).failing if source.read_at],
         "form": SourceUrlForm(),
-        "can_change": accounts_rules.can(user, Right.DECIDE, territory_id=territory.pk, theme_id=None),
+        "can_change": rules.can_manage(territory, user),
         "presets": presets.list_unused_presets(territory, sources),
         "has_gauges": presets.has_gauges(territory),
         "networks": presets.name_gauge_networks(territory),
@@ -77,7 +61,7 @@ def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 def preview_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Detect what a URL is and preview its items, without saving anything."""
     territory, user = get_territory_and_user(request, slug)
-    sources_actions.check_manage_sources(territory, user)
+    rules.check_manage(territory, user)
     form = SourceUrlForm(request.POST)
     found = None
     if form.is_valid():
@@ -130,9 +114,7 @@ def enable_preset(request: HttpRequest, slug: str) -> HttpResponseBase:
 @staff_view("POST")
 def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
     """Enable, disable or remove a source, as the POST field `do` says. An enabled source is polled at once."""
-    source = Source.objects.select_related("territory").filter(pk=number).first()
-    if source is None:
-        raise Http404
+    source = get_object_or_404(Source.objects.select_related("territory"), pk=number)
     territory, user = get_territory_and_user(request, source.territory.slug)
     action = CommandForm.parse(request)["do"]
     if action == "remove":

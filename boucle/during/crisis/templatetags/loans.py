@@ -19,8 +19,6 @@ from boucle.during.crisis.models.neighbour_sites import PLACES
 from boucle.during.crisis.neighbour_sites import offers, queries
 from boucle.during.crisis.queries import find_lending_group, is_exercise
 from boucle.during.crisis.shelters import queries as shelters_queries
-from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import formatting
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories.enums import GroupAccess, Level
@@ -134,7 +132,7 @@ def group_requests(context: template.Context, group: Territory, is_played: bool 
     requests = [] if group.level == Level.COMMUNE else list(queries.select_group_requests(group, is_played=is_played))
     if not requests:
         return {}
-    can_decide = accounts_rules.can(context["user"], Right.DECIDE, territory_id=group.pk, theme_id=None)
+    can_decide = rules.can_manage(group, context["user"])
     pool = offers.list_pool(group, is_played=is_played) if any(map(queries.is_unassigned, requests)) else []
     lines = [_build_group_line(each, group, pool) for each in requests]
     return {

@@ -15,7 +15,6 @@ from boucle.during.crisis.models import RequestStep, ResourceRequest, Room, Shel
 from boucle.during.crisis.neighbour_sites import offers, queries
 from boucle.during.crisis.neighbour_sites.actions import steps
 from boucle.during.crisis.queries import find_lending_group, is_exercise
-from boucle.during.crisis.sources.actions import sources
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.core import clock, form_keys
@@ -114,7 +113,7 @@ def _notify_lender(received: ResourceRequest, room: Room, user: User) -> Asked:
 
 def assign(*, request: ResourceRequest, user: User, record: Equipment | Refuge) -> Asked:
     """Pass a request that the group received to the owner of `record`. If that is the group, lend it at once."""
-    sources.check_manage_sources(request.territory, user)
+    rules.check_manage(request.territory, user)
     with transaction.atomic():
         owned = ResourceRequest(territory=record.town, is_exercise=request.is_exercise)
         received = steps.lock_request(request, steps.find_room(owned))

@@ -21,7 +21,6 @@ from boucle.during.crisis.neighbour_sites import queries
 from boucle.during.crisis.neighbour_sites.actions import loans, steps
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.sources import fetchers
-from boucle.during.crisis.sources.actions import sources
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, form_keys, http_client
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -69,7 +68,7 @@ def take_step(
     *, request: ResourceRequest, room: Room | None, user: User, kind: str, quantity: int | None, note: str
 ) -> None:
     """Accept, refuse, withdraw or end a request. If the request has no room yet, attach it to `room`."""
-    sources.check_manage_sources(request.territory, user)
+    rules.check_manage(request.territory, user)
     with transaction.atomic():
         request = steps.lock_request(request, room)
         if kind not in queries.list_next_kinds(request):
@@ -87,7 +86,7 @@ def take_step(
 
 
 def mark_answer_read(*, request: ResourceRequest, user: User) -> None:
-    sources.check_manage_sources(request.territory, user)
+    rules.check_manage(request.territory, user)
     ResourceRequest.objects.filter(pk=request.pk).update(unread_since=None)
 
 

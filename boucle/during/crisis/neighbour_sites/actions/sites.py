@@ -6,6 +6,7 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
+from boucle.during.crisis import rules
 from boucle.during.crisis.enums import SourceType
 from boucle.during.crisis.models import NeighbourSite, RequestStep
 from boucle.during.crisis.neighbour_sites import engine
@@ -25,7 +26,7 @@ def save_site(*, site: NeighbourSite, user: User) -> None:
 
     An empty `site.key` (the secret that both sites share) is replaced with a new secret.
     """
-    sources.check_manage_sources(site.territory, user)
+    rules.check_manage(site.territory, user)
     others = NeighbourSite.objects.filter(territory=site.territory).exclude(pk=site.pk)
     if others.filter(Q(url=site.url) | Q(key=site.key)).exists():
         raise NotAllowedError(_("Another neighbouring site already has this URL or this key."))

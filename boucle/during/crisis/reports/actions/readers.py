@@ -8,9 +8,8 @@ from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.during.crisis import rules
 from boucle.during.crisis.models import Reader, Room, SituationReport
-from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text, tokens
 from boucle.foundation.lifecycle.enums import Purpose
@@ -45,7 +44,7 @@ def add_reader(
     *, territory: Territory, user: User, function: str, email: str, is_for_exercises: bool, phone: str = ""
 ) -> Reader:
     """Add a reader. Raises NotAllowedError if the email address is already listed or the list is full."""
-    check_manage_readers(territory, user)
+    rules.check_manage(territory, user)
     Territory.objects.select_for_update(of=("self",)).get(pk=territory.pk)  # a form submitted twice waits here
     existing = select_readers(territory)
     if existing.filter(contact__email__iexact=email).exists():
@@ -68,7 +67,7 @@ def add_reader(
 @transaction.atomic
 def confirm_readers(*, territory: Territory, user: User) -> int:
     """Record that staff reviewed the readers, which postpones the purge of their addresses. Return their number."""
-    check_manage_readers(territory, user)
+    rules.check_manage(territory, user)
     return extend_retention(select_readers(territory))
 
 
@@ -78,7 +77,7 @@ def extend_retention(readers: QuerySet[Reader]) -> int:
 
 @transaction.atomic
 def remove_reader(*, reader: Reader, user: User) -> None:
-    check_manage_readers(reader.territory, user)
+    rules.check_manage(reader.territory, user)
     delete_reader(reader=reader)
 
 
@@ -86,10 +85,6 @@ def remove_reader(*, reader: Reader, user: User) -> None:
 def delete_reader(*, reader: Reader) -> None:
     """Delete a reader with their contact and emails, which invalidates their links."""
     endings.delete(Contact.objects.filter(pk=reader.contact_id))
-
-
-def check_manage_readers(territory: Territory, user: User) -> None:
-    accounts_rules.check_right(user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
 
 
 def sign_token(reader: Reader, report: SituationReport) -> str:

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -16,13 +16,12 @@ from boucle.during.crisis.reports import queries
 from boucle.during.crisis.reports.actions import readers
 from boucle.during.crisis.reports.forms import ReaderForm
 from boucle.during.crisis.reports.views import reports
-from boucle.during.crisis.views import staff_view
+from boucle.during.crisis.views import get_managed_territory, staff_view
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.situations.views import layout
-from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 
@@ -77,13 +76,7 @@ def unsubscribe(request: HttpRequest, token: str) -> HttpResponseBase:
 @staff_view("GET", "POST")
 def reader_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List and manage a territory's report readers. Email addresses are shown on request, and that access is logged."""
-    territory = territories_queries.find_by_slug(slug)
-    if territory is None:
-        raise Http404
-    assert isinstance(request.user, User)
-    user = request.user
-    readers.check_manage_readers(territory, user)
-    layout.set_page_context(request, territory, None)
+    territory, user = get_managed_territory(request, slug)
     form = ReaderForm(request.POST if request.POST.get("do") == "add" else None, country=territory.country)
     if request.method == "POST" and not form.is_bound:
         _keep_or_remove_readers(request, territory, user)

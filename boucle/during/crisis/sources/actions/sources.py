@@ -5,12 +5,11 @@ import re
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.during.crisis import rules
 from boucle.during.crisis.enums import SourceType
 from boucle.during.crisis.models import Source
 from boucle.during.crisis.sources import error_messages, presets
 from boucle.during.crisis.sources.engine import kiwis
-from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, encryption, text
 from boucle.foundation.core.columns import fit
@@ -22,16 +21,12 @@ MAX_SOURCES = 50  # per territory
 API_KEY = re.compile(r"[!-~]{1,8000}")  # what an HTTP header can hold
 
 
-def check_manage_sources(territory: Territory, user: User) -> None:
-    accounts_rules.check_right(user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
-
-
 @transaction.atomic
 def add_source(
     *, territory: Territory, user: User, type_: SourceType, address: str, query: str = "", name: str = ""
 ) -> Source:
     """Create a source that is polled within seconds. If it already exists, enable and return it."""
-    check_manage_sources(territory, user)
+    rules.check_manage(territory, user)
     existing = Source.objects.filter(territory=territory, address=address, query=query).first()
     if existing is not None:
         set_source_enabled(source=existing, user=user, is_on=True)
@@ -53,7 +48,7 @@ def add_source(
 @transaction.atomic
 def set_source_enabled(*, source: Source, user: User, is_on: bool) -> None:
     """Enable a source, which is then polled at once, or disable it, which also hides its alerts."""
-    check_manage_sources(source.territory, user)
+    rules.check_manage(source.territory, user)
     source.is_on = is_on
     source.next_at = clock.now()
     source.failures = 0
@@ -65,7 +60,7 @@ def set_source_enabled(*, source: Source, user: User, is_on: bool) -> None:
 @transaction.atomic
 def delete_source(*, source: Source, user: User) -> None:
     """Delete a source and its alerts. Its messages stay in their rooms."""
-    check_manage_sources(source.territory, user)
+    rules.check_manage(source.territory, user)
     source.delete()
     territories_actions.bump_revision(territory_id=source.territory_id)
 
@@ -73,7 +68,7 @@ def delete_source(*, source: Source, user: User) -> None:
 @transaction.atomic
 def add_preset(*, territory: Territory, user: User, preset: presets.SourcePreset, api_key: str = "") -> Source:
     """Add an official source, or replace its key. Raise NotAllowedError if it needs credentials that are missing."""
-    check_manage_sources(territory, user)
+    rules.check_manage(territory, user)
     if preset.lacks_credentials:
         raise NotAllowedError(error_messages.format_error("no credentials"))
     api_key = "".join(api_key.split()) if preset.needs_key else ""  # a long key is often pasted with line breaks

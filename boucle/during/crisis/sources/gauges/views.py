@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import rules as plans_rules
 from boucle.before.plans.models import Scenario
+from boucle.during.crisis import rules
 from boucle.during.crisis.enums import SourceType
 from boucle.during.crisis.models import Source
 from boucle.during.crisis.sources import clients, error_messages, presets
@@ -15,8 +16,7 @@ from boucle.during.crisis.sources.engine import kiwis
 from boucle.during.crisis.sources.forms import CommandForm
 from boucle.during.crisis.sources.gauges import charts, queries
 from boucle.during.crisis.sources.gauges.forms import GaugeForm
-from boucle.during.crisis.sources.views import get_territory_and_user
-from boucle.during.crisis.views import staff_view
+from boucle.during.crisis.views import get_territory_and_user, staff_view
 from boucle.foundation.core import form_pages
 from boucle.foundation.core.shortcuts import or_404
 
@@ -25,7 +25,7 @@ from boucle.foundation.core.shortcuts import or_404
 def choose_gauge(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Add a river gauge by its code. With `search`, ask the country's networks for the stations near the territory."""
     territory, user = get_territory_and_user(request, slug)
-    sources_actions.check_manage_sources(territory, user)
+    rules.check_manage(territory, user)
     is_search = CommandForm.parse(request)["search"]
     stations, errors = clients.search_stations(territory) if is_search else ([], {})
     return form_pages.form_page(
