@@ -3,8 +3,8 @@
 from typing import Any
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -36,9 +36,7 @@ CORRECTION_FIELDS = (
 
 
 def _get_entry_or_404(ctx: RoomContext, line: int) -> LogEntry:
-    entry = display.prefetch_annotations(ctx.room.entries.filter(number=line)).first()
-    if entry is None:
-        raise Http404
+    entry = get_object_or_404(display.prefetch_annotations(ctx.room.entries.all()), number=line)
     entry.room = ctx.room
     return entry
 
@@ -156,9 +154,7 @@ def add_attachments(request: HttpRequest, ctx: RoomContext, line: int) -> HttpRe
 @room_view("GET")
 def download_attachment(request: HttpRequest, ctx: RoomContext, line: int, file: int) -> HttpResponseBase:
     """Serve a log entry's attachment: a re-encoded image inline, anything else as a download."""
-    attachment = LogFile.objects.filter(pk=file, entry__room=ctx.room, entry__number=line).first()
-    if attachment is None:
-        raise Http404
+    attachment = get_object_or_404(LogFile, pk=file, entry__room=ctx.room, entry__number=line)
     return core_attachments.build_file_response(
         core_attachments.Attachment(attachment.name, attachment.type, bytes(attachment.content))
     )

@@ -176,14 +176,13 @@ def assign_request(request: HttpRequest, slug: str, number: int) -> HttpResponse
         context = {"place": group, "asked": found, "title": queries.describe(found), "offers": listed}
         return render(request, "crisis/neighbour_sites/assign.html", context)
     offer = next((each for each in listed if each.key == request.POST.get("offer")), None)
-    try:
+
+    def assign() -> None:
         if offer is None:
             raise NotAllowedError(_("This is no longer on offer."))
         _flash_asked(request, loans.assign(request=found, user=user, record=offer.record))
-    except NotAllowedError as error:
-        messages.error(request, str(error))
-        return redirect(request.path)
-    return redirect(queries.build_url(found))
+
+    return redirect(queries.build_url(found) if form_pages.run_with_message(request, "", assign) else request.path)
 
 
 @staff_view("GET", "POST")

@@ -9,6 +9,7 @@ from django.forms import BoundField
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.enums import CapCertainty, CapSeverity
+from boucle.during.crisis.forms import CountryPhoneForm
 from boucle.during.crisis.models import LogEntry, SituationReport
 from boucle.during.crisis.reports import citations, engine, sections
 from boucle.during.crisis.reports.actions.drafts import ReportDraft, SectionEdit
@@ -125,7 +126,7 @@ class ReportForm(forms.Form):
         )
 
 
-class ReaderForm(forms.Form):
+class ReaderForm(CountryPhoneForm):
     function = LineField(
         label=_("Function"),
         max_length=120,
@@ -148,7 +149,3 @@ class ReaderForm(forms.Form):
     is_for_exercises = forms.BooleanField(
         label=_("Takes part in exercises, and gets their reports too"), required=False
     )
-
-    def __init__(self, *args: Any, country: str, **options: Any) -> None:
-        super().__init__(*args, **options)
-        self.phone_country = country

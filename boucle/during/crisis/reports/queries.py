@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from uuid import UUID
 
 from django.db.models import Case, Exists, OuterRef, Q, QuerySet, When
 
@@ -19,10 +18,6 @@ MAX_SUGGESTED_ENTRIES = 20
 
 def select_reports(room: Room) -> QuerySet[SituationReport]:
     return room.reports.select_related("room__situation__territory", "written_by", "signed_by")
-
-
-def find_report(room: Room, uid: UUID) -> SituationReport | None:
-    return select_reports(room).filter(uid=uid).first()
 
 
 def find_draft(room: Room) -> SituationReport | None:

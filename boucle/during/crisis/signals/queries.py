@@ -1,5 +1,6 @@
 """Read who is checking a signal, how far it is verified, and where its messages come from."""
 
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 from uuid import UUID, uuid5
@@ -122,7 +123,7 @@ class MessageOption:
 
 def list_message_options(signal: Signal) -> list[MessageOption]:
     sources = map_messages_to_sources(signal)
-    repeats = independence.count_messages_by_source(sources)
+    repeats = Counter(sources.values())
     chosen = sorted(sources, key=lambda id_: (sources[id_] != id_, id_))[:MAX_MESSAGE_OPTIONS]
     found = Message.objects.filter(signal=signal).select_related("source").defer("photo").in_bulk(chosen)
     return [

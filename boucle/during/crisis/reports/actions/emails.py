@@ -8,7 +8,6 @@ from django.conf import settings
 from django.db import transaction
 from django.db.models import F, Q
 from django.urls import reverse
-from django.utils import translation
 
 from boucle.during.crisis import queries, rules
 from boucle.during.crisis.models import Reader, SituationReport
@@ -17,6 +16,7 @@ from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.reports.actions import readers
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import formatting
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
@@ -64,7 +64,7 @@ def send_report(*, report: SituationReport, user: User) -> int:
     if report.signed_at is None:
         return 0
     unsent = list_unsent_readers(report)
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         context = _build_email_context(report)
         for reader in unsent:
             token = readers.sign_token(reader, report)

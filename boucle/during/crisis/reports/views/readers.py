@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -106,7 +107,7 @@ def _keep_or_remove_readers(request: HttpRequest, territory: Territory, user: Us
         message = ngettext(
             "One address is kept for a year more.", "%(count)d addresses are kept for a year more.", count
         )
-        form_pages.run_with_message(request, message % {"count": count}, lambda: None)
+        messages.success(request, message % {"count": count})
         return
     found = Reader.objects.filter(territory=territory, pk=get_post_int(request, "reader")).first()
     if found is not None:

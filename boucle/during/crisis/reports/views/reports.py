@@ -5,7 +5,7 @@ from uuid import UUID
 
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -34,9 +34,7 @@ EXPORTERS = {
 
 
 def _get_report_or_404(ctx: RoomContext, uid: UUID) -> SituationReport:
-    report = queries.find_report(ctx.room, uid)
-    if report is None:
-        raise Http404
+    report = get_object_or_404(queries.select_reports(ctx.room), uid=uid)
     report.room = ctx.room
     return report
 

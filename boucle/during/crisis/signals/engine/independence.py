@@ -1,7 +1,6 @@
 """Group messages by independent source, and detect texts that are worded as rumours."""
 
 import re
-from collections import Counter
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
@@ -44,10 +43,6 @@ def _find_root(parents: dict[int, int], id_: int) -> int:
 
 def count_sources(sources: dict[int, int], chosen: Collection[int]) -> int:
     return len({sources[id_] for id_ in chosen if id_ in sources})
-
-
-def count_messages_by_source(sources: dict[int, int]) -> Counter[int]:
-    return Counter(sources.values())
 
 
 HEARSAY = re.compile(

@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -22,6 +22,7 @@ from boucle.during.crisis.signals.notices.forms import NoticeForm
 from boucle.during.crisis.signals.views.pages import get_signal_or_404
 from boucle.during.crisis.views import RoomContext, build_page_context, room_view
 from boucle.foundation.core import form_pages
+from boucle.foundation.core.shortcuts import or_404
 
 
 @room_view("POST")
@@ -146,9 +147,7 @@ def publish_notice(request: HttpRequest, ctx: RoomContext, signal: int) -> HttpR
 @room_view("POST")
 def end_notice(request: HttpRequest, ctx: RoomContext, signal: int) -> HttpResponseBase:
     """End a signal's public notice, for instance when a road reopens."""
-    notice = notices_actions.find_correctable_notice(get_signal_or_404(request, ctx, signal))
-    if notice is None:
-        raise Http404
+    notice = or_404(notices_actions.find_correctable_notice(get_signal_or_404(request, ctx, signal)))
     form_pages.run_with_message(
         request,
         _("The end has been published."),

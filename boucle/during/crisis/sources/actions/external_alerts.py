@@ -7,10 +7,8 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from django.conf import settings
 from django.db import transaction
 from django.db.models import Q
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions
@@ -22,6 +20,7 @@ from boucle.during.crisis.sources import footprints, queries
 from boucle.during.crisis.sources.engine import areas, cap
 from boucle.foundation.core import clock
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories import queries as territories_queries
 
@@ -291,7 +290,7 @@ def log_alert(source: Source, alert: ExternalAlert, at: datetime) -> None:
 
 
 def _build_log_draft(alert: ExternalAlert, situation_id: int, at: datetime) -> entries.EntryDraft:
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         content = queries.localize_alert(alert)
         text = _("End of the alert: %(headline)s. %(area)s") if alert.is_over else _("Alert: %(headline)s. %(area)s")
     key = f"{situation_id} {alert.sender} {alert.identifier} {at} {alert.severity} {alert.is_over}"

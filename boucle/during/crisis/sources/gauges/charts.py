@@ -2,9 +2,9 @@
 
 import math
 from collections.abc import Sequence
-from datetime import datetime, time, timedelta
+from datetime import datetime, timedelta
 
-from django.utils import formats, timezone
+from django.utils import formats
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Trigger
@@ -82,5 +82,5 @@ def _list_ticks(values: Sequence[float]) -> list[Mark]:
 
 def _list_midnights() -> list[Mark]:
     days = [clock.today() - timedelta(days=back) for back in range(queries.CHART_PERIOD.days)]
-    midnights = [datetime.combine(day, time(), timezone.get_current_timezone()) for day in days]
+    midnights = [clock.start_of_day(day) for day in days]
     return [(_compute_x_fraction(at), formatting.format_compact_date(at)) for at in midnights]

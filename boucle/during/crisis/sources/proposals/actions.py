@@ -8,11 +8,9 @@ from datetime import datetime, timedelta
 from functools import cache
 from typing import cast
 
-from django.conf import settings
 from django.db import transaction
 from django.db.models import Max
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import rules as plans_rules
@@ -26,6 +24,7 @@ from boucle.during.crisis.sources.proposals import on_call, queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, sms, text
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations.models import Situation
@@ -41,7 +40,7 @@ def evaluate_triggers() -> int:
     """
     list_warnings = cache(queries.list_plan_warnings)
     count = 0
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         _report_warnings()
         for trigger in Trigger.objects.select_related("scenario__plan"):
             if trigger.station:
