@@ -1,11 +1,12 @@
 """The page of a scenario's triggers, where staff also answer the proposals to activate it."""
 
 from collections.abc import Mapping
+from typing import Any
 
 from django.contrib import messages
 from django.forms import Form
-from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import rules as plans_rules
@@ -30,28 +31,40 @@ def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBa
     scenario = activations.get_scenario_or_404(plan, number)
     command = CommandForm.parse(request)
     action = command["do"]
+    if action == "remove":
+        _remove_trigger(request, scenario, command["trigger"])
+        return _evaluate_and_redirect(scenario)
     stations = {gauge.source.query: gauge.source.name for gauge in gauges_queries.list_plan_gauges(plan)}
     bound = {
         "warning": WarningTriggerForm(request.POST if action == "warning" else None),
         "gauge": GaugeTriggerForm(request.POST if action == "gauge" else None, stations=stations),
         "decline": DeclineForm(request.POST if action == "decline" else None),
     }
-    form = bound.get(action)
-    if action == "remove":
-        _remove_trigger(request, scenario, command["trigger"])
-    if action == "remove" or (
-        form and form_pages.run_form_action(form, lambda: _add_trigger_or_decline(request, scenario, form, stations))
-    ):
-        actions.evaluate_triggers()
-        return redirect("crisis:triggers", plan.slug, scenario.pk)
+    form = bound.get(action, bound["warning"])
+    return form_pages.form_page(
+        request,
+        form,
+        save=lambda _data: _add_trigger_or_decline(request, scenario, form, stations),
+        next_url=lambda _saved: _evaluate_and_redirect(scenario),
+        template="crisis/sources/triggers.html",
+        get_context=lambda: _build_context(request, scenario),
+        forms=bound,
+        has_stations=bool(stations),
+    )
+
+
+def _evaluate_and_redirect(scenario: Scenario) -> HttpResponse:
+    actions.evaluate_triggers()
+    return redirect("crisis:triggers", scenario.plan.slug, scenario.pk)
+
+
+def _build_context(request: HttpRequest, scenario: Scenario) -> dict[str, Any]:
+    plan = scenario.plan
     undecided = list(queries.select_undecided().filter(scenario=scenario))
     decided = queries.select_proposals().filter(scenario=scenario).exclude(pk__in=[each.pk for each in undecided])
-    context = {
+    return {
         "plan": plan,
         "scenario": scenario,
-        "forms": bound,
-        "form": form,
-        "has_stations": bool(stations),
         "triggers": queries.list_triggers(scenario),
         "undecided": undecided,
         "latest_seen": max((each.pk for each in undecided), default=0),
@@ -60,9 +73,6 @@ def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBa
         "on_call": on_call.list_on_call(plan),
         "can_manage": plans_rules.can_manage(plan, request.user),
     }
-    return render(
-        request, "crisis/sources/triggers.html", context, status=form_pages.get_form_status(form) if form else 200
-    )
 
 
 def _remove_trigger(request: HttpRequest, scenario: Scenario, number: int | None) -> None:
