@@ -353,14 +353,19 @@ def _format_filter_datetime(at: datetime) -> str:
     return local.isoformat() if is_ambiguous else local.replace(tzinfo=None).isoformat()
 
 
+def build_task_filters(since: datetime, now: datetime) -> dict[str, Q]:
+    """Return what each task figure counts, and its page lists."""
+    return {
+        "open": Q(status__in=OPEN_STATUSES),
+        "late": Q(pk__in=tasks_queries.list_overdue_tasks(now).values("pk")),
+        "unowned": Q(status=TaskStatus.TO_DO, owner=None),
+        "done": Q(status=TaskStatus.DONE, ended_at__gt=since),
+    }
+
+
 def _build_task_figures(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
-    is_open = Q(status__in=OPEN_STATUSES)
-    counts = tasks_queries.list_situation_tasks(room.situation).aggregate(
-        open=Count("pk", filter=is_open),
-        late=Count("pk", filter=Q(pk__in=tasks_queries.list_overdue_tasks(now).values("pk"))),
-        unowned=Count("pk", filter=Q(status=TaskStatus.TO_DO, owner=None)),
-        done=Count("pk", filter=Q(status=TaskStatus.DONE, ended_at__gt=since)),
-    )
+    counted = {name: Count("pk", filter=condition) for name, condition in build_task_filters(since, now).items()}
+    counts = tasks_queries.list_situation_tasks(room.situation).aggregate(**counted)
     page = reverse("crisis:report_tasks", args=[room.pk])
     done = urlencode({"show": "done", "since": since.isoformat()})
     other = count_open(room.situation, "task").other

@@ -5,6 +5,7 @@ They write nothing, and call only the URLs in `presets`.
 
 import base64
 from datetime import datetime, timedelta
+from typing import TypeVar
 
 import shapely
 from django.conf import settings
@@ -20,27 +21,25 @@ MAX_STATIONS = 40
 SEARCH_TIMEOUT_SECONDS = 10.0  # per network: a user is waiting
 DAY_SECONDS = 24 * 60 * 60
 
+T = TypeVar("T")
+
 _bearers: dict[str, tuple[str, datetime]] = {}  # by client token, with its expiry: HIC asks for one request a day
 
 
 def fetch_weather_bulletin(api_key: str) -> vigilance.Bulletin:
     try:
-        bulletin = vigilance.parse_bulletin(fetch_url(presets.VIGILANCE_URL, {"apikey": api_key}).content)
+        bulletin = _require(vigilance.parse_bulletin(fetch_url(presets.VIGILANCE_URL, {"apikey": api_key}).content))
     except FetchError as error:
         if error.code in ("401", "403"):
             raise FetchError("key") from error
         raise
-    if bulletin is None:
-        raise FetchError("no data")
     if min(bulletin.ends_at, bulletin.issued_at + vigilance.VALIDITY) <= clock.now():
         raise FetchError("outdated")
     return bulletin
 
 
 def fetch_flood_bulletin() -> vigicrues.Bulletin:
-    bulletin = vigicrues.parse_bulletin(fetch_url(presets.VIGICRUES_URL).content)
-    if bulletin is None:
-        raise FetchError("no data")
+    bulletin = _require(vigicrues.parse_bulletin(fetch_url(presets.VIGICRUES_URL).content))
     if bulletin.issued_at is not None and bulletin.issued_at + vigicrues.VALIDITY <= clock.now():
         raise FetchError("outdated")
     return bulletin
@@ -62,10 +61,8 @@ def search_stations(territory: Territory) -> tuple[list[hubeau.Station], dict[st
 
 
 def _search_hubeau(shape: base.BaseGeometry) -> list[hubeau.Station]:
-    stations = hubeau.parse_stations(fetch_url(hubeau.build_stations_url(presets.HUBEAU_URL, shape)).content, shape)
-    if stations is None:
-        raise FetchError("no data")
-    return stations
+    url = hubeau.build_stations_url(presets.HUBEAU_URL, shape)
+    return _require(hubeau.parse_stations(fetch_url(url).content, shape))
 
 
 def _search_kiwis(network: str, shape: base.BaseGeometry) -> list[hubeau.Station]:
@@ -79,10 +76,7 @@ def _search_kiwis(network: str, shape: base.BaseGeometry) -> list[hubeau.Station
 
 def _fetch_series_list(network: str, timeout: float = TIMEOUT_SECONDS) -> list[kiwis.Series]:
     content = _call_kiwis(network, kiwis.build_series_url(presets.KIWIS_URLS[network], network), timeout)
-    series = kiwis.parse_series(content, network, clock.now())
-    if series is None:
-        raise FetchError("no data")
-    return series
+    return _require(kiwis.parse_series(content, network, clock.now()))
 
 
 def _call_kiwis(network: str, url: str, timeout: float = TIMEOUT_SECONDS) -> bytes:
@@ -131,10 +125,7 @@ def fetch_series(station: str) -> kiwis.Series:
 def fetch_series_heights(network: str, series_id: str, since: datetime) -> dict[datetime, int]:
     until = clock.now() + timedelta(minutes=10)  # the server's clock may be ahead
     url = kiwis.build_heights_url(presets.KIWIS_URLS[network], network, series_id, since, until)
-    heights = kiwis.parse_heights(_call_kiwis(network, url))
-    if heights is None:
-        raise FetchError("no data")
-    return heights
+    return _require(kiwis.parse_heights(_call_kiwis(network, url)))
 
 
 def fetch_station_name(station: str) -> str:
@@ -148,10 +139,8 @@ def fetch_station_name(station: str) -> str:
 
 
 def fetch_heights(station: str, since: datetime) -> dict[datetime, int]:
-    heights = hubeau.parse_heights(fetch_url(hubeau.build_heights_url(presets.HUBEAU_URL, station, since)).content)
-    if heights is None:
-        raise FetchError("no data")
-    return heights
+    url = hubeau.build_heights_url(presets.HUBEAU_URL, station, since)
+    return _require(hubeau.parse_heights(fetch_url(url).content))
 
 
 def fetch_grid_periods() -> list[ecowatt.Period]:
@@ -171,13 +160,18 @@ def fetch_grid_periods() -> list[ecowatt.Period]:
         if not granted.get("access_token"):
             raise FetchError("no data")
         bearer = {"Authorization": f"Bearer {granted['access_token']}"}
-        periods = ecowatt.parse_periods(fetch_url(f"{presets.RTE_URL}/open_api/ecowatt/v5/signals", bearer).content)
+        response = fetch_url(f"{presets.RTE_URL}/open_api/ecowatt/v5/signals", bearer)
     except FetchError as error:
         if error.code in ("400", "401", "403"):
             raise FetchError("credentials") from error
         raise
-    if periods is None:
-        raise FetchError("no data")
+    periods = _require(ecowatt.parse_periods(response.content))
     if all(period.ends_at <= clock.now() for period in periods):
         raise FetchError("outdated")
     return periods
+
+
+def _require(parsed: T | None) -> T:
+    if parsed is None:
+        raise FetchError("no data")
+    return parsed

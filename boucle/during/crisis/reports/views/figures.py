@@ -2,7 +2,6 @@
 
 from datetime import datetime
 
-from django.db.models import Q
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.utils.dateparse import parse_datetime
@@ -16,7 +15,6 @@ from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.tasks import queries as tasks_queries
-from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
 
 MAX_ROWS = 300
 TASK_FILTERS = {
@@ -36,12 +34,7 @@ def task_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """List the situation's tasks behind a report figure."""
     chosen = request.GET.get("show", "")
     chosen = chosen if chosen in TASK_FILTERS else "open"
-    conditions = {
-        "open": Q(status__in=OPEN_STATUSES),
-        "late": Q(pk__in=tasks_queries.list_overdue_tasks().values("pk")),
-        "unowned": Q(status=TaskStatus.TO_DO, owner=None),
-        "done": Q(status=TaskStatus.DONE, ended_at__gt=_parse_since(request, ctx.room.situation.activated_at)),
-    }
+    conditions = figures.build_task_filters(_parse_since(request, ctx.room.situation.activated_at), clock.now())
     found = tasks_queries.list_situation_tasks(ctx.room.situation).filter(conditions[chosen])[:MAX_ROWS]
     context = {"tasks": found, "filters": TASK_FILTERS, "chosen": chosen, "now": clock.now()}
     return render_room(request, ctx, "crisis/reports/tasks.html", context)

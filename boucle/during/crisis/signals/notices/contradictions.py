@@ -69,9 +69,7 @@ def list_alert_denials(alert: PublicAlert) -> dict[Notice, bool]:
     """
     if alert.type == CapMessageType.CANCEL:
         return {}
-    denials = _select_overlapping(alert.room.situation).filter(
-        is_denial=True, signal__verification_level=VerificationLevel.DENIED
-    )
+    denials = _select_denials(alert.room.situation)
     # A denial that resembled the previous version was already reopened, so a renewal does not reopen it.
     return {
         each: _resembles(each, alert) and not (alert.follows and _resembles(each, alert.follows)) for each in denials
@@ -80,9 +78,7 @@ def list_alert_denials(alert: PublicAlert) -> dict[Notice, bool]:
 
 def list_zone_denials(zone: Zone) -> dict[Notice, bool]:
     """Map each public denial in the zone's territory to whether it resembles the zone or names one of its streets."""
-    denials = _select_overlapping(zone.room.situation).filter(
-        is_denial=True, signal__verification_level=VerificationLevel.DENIED
-    )
+    denials = _select_denials(zone.room.situation)
     texts = {each: f"{each.said} {each.contribution.title}" for each in denials}
     return {
         each: _count_shared(zone.title, words) >= MIN_SHARED_TOKENS
@@ -95,9 +91,7 @@ def list_message_denials(room: Room, messages: Collection[Message]) -> dict[Noti
     """Map each public denial in the room's territory to whether one of the messages resembles it."""
     if not _find_any_denial():  # this runs under the write lock, and the query below is slow to build
         return {}
-    denials = _select_overlapping(room.situation).filter(
-        is_denial=True, signal__verification_level=VerificationLevel.DENIED
-    )
+    denials = _select_denials(room.situation)
     texts = [f"{message.text} {message.place}" for message in messages]
     return {each: any(_count_shared(text, each.said) >= MIN_SHARED_TOKENS for text in texts) for each in denials}
 
@@ -111,6 +105,10 @@ def _resembles(denial: Notice, alert: PublicAlert) -> bool:
     text = alert.texts[0]
     words = " ".join([text["event"], text["headline"], *text["steps"]])
     return _count_shared(words, f"{denial.said} {denial.contribution.title}") >= MIN_SHARED_TOKENS
+
+
+def _select_denials(situation: Situation) -> QuerySet[Notice]:
+    return _select_overlapping(situation).filter(is_denial=True, signal__verification_level=VerificationLevel.DENIED)
 
 
 def _select_overlapping(situation: Situation) -> QuerySet[Notice]:

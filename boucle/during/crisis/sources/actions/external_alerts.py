@@ -28,7 +28,6 @@ DEFAULT_DURATION = timedelta(days=1)  # CAP lets the recipient choose when an al
 RETENTION = timedelta(days=30)  # for ended alerts that concern another place
 MAX_ABSENCES = 2  # a feed that is being rebuilt may be empty once
 LOGGED_SEVERITIES = (CapSeverity.EXTREME, CapSeverity.SEVERE, CapSeverity.MODERATE)
-SEVERITY_RANKS = {severity: rank for rank, severity in enumerate(reversed(CapSeverity.values))}
 
 
 def list_known_versions(sources: Sequence[Source]) -> dict[str, str]:
@@ -216,10 +215,10 @@ def _build_periods(infos: Sequence[cap.Info], sent_at: datetime) -> list[dict[st
 def _merge_infos(infos: Sequence[cap.Info], sent_at: datetime) -> dict[str, Any]:
     ends = [info.expires_at or (info.begins_at or sent_at) + DEFAULT_DURATION for info in infos]
     descriptions = dict.fromkeys(area.description for info in infos for area in info.areas if area.description)
-    severities = [info.severity for info in infos if info.severity in SEVERITY_RANKS]
+    severities = [info.severity for info in infos if info.severity in queries.SEVERITY_RANKS]
     return {
         "expires_at": max(ends, default=sent_at + DEFAULT_DURATION),
-        "severity": max(severities, key=SEVERITY_RANKS.__getitem__, default=CapSeverity.UNKNOWN),
+        "severity": min(severities, key=queries.SEVERITY_RANKS.__getitem__, default=CapSeverity.UNKNOWN),
         "texts": _merge_texts(infos, sent_at),
         "area": fit(ExternalAlert, "area", ", ".join(descriptions)),
         "shape": areas.build_geojson(infos),
