@@ -21,7 +21,6 @@ from boucle.during.crisis.teams.engine import Act
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.models import Callee, Campaign
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE
-from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_gettext
@@ -148,10 +147,6 @@ def create_tasks(*, impact: Impact, user: User, assignee: str, role: str = "") -
     lock_open_zone(impact.zone)
     for draft in follow_up.list_task_drafts(impact, assignee):
         tasks.add_task(room=impact.zone.room, user=user, draft=draft, role=role)
-
-
-def log_register_access(*, impact: Impact) -> None:
-    register_actions.log_view(people=impact.people.inside + impact.people.unlocated, user=impact.user)
 
 
 def lock_open_zone(zone: Zone) -> Room:

@@ -18,6 +18,7 @@ from boucle.during.crisis.models import Room, Zone
 from boucle.during.crisis.teams import queries as teams_queries
 from boucle.during.crisis.views import RoomContext, build_room_renderer, room_view
 from boucle.during.mutual_aid.calls.views import CampaignForm
+from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.core import form_pages, tiles
 from boucle.foundation.tasks.models import Task
 
@@ -130,7 +131,7 @@ def zone_detail(request: HttpRequest, ctx: RoomContext, zone_id: int) -> HttpRes
 
 def _build_impact_context(ctx: RoomContext, impact: Impact) -> dict[str, Any]:
     if not queries.is_exercise(ctx.room):
-        actions.log_register_access(impact=impact)
+        register_actions.log_view(people=impact.people.inside + impact.people.unlocated, user=ctx.user)
     drafts = follow_up.list_task_drafts(impact, "")
     existing_keys = set(
         Task.objects.filter(form_key__in=[each.form_key for each in drafts]).values_list("form_key", flat=True)

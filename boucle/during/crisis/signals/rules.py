@@ -53,22 +53,16 @@ def get_unverified_error() -> str:
     return _("Only what was checked becomes public: confirm or deny the signal first.")
 
 
-def _format_missing_evidence(source_count: int, *, has_witness: bool) -> str:
-    """Return a message that explains what evidence is missing to confirm a signal, or "" if there is enough."""
-    if has_witness or source_count >= MIN_INDEPENDENT_SOURCES:
-        return ""
-    if source_count == 1:
-        return _(
-            "A second independent source is needed: tick a message from a different origin, or enter a first-hand "
-            "source."
-        )
-    return _("Tick two messages from independent sources, or enter a first-hand source.")
-
-
 def check_enough_evidence(signal: Signal, messages: Collection[int], *, has_witness: bool) -> None:
     """Raise NotAllowedError unless there are enough independent sources or a first-hand one (`has_witness`)."""
-    missing = _format_missing_evidence(
-        independence.count_sources(map_messages_to_sources(signal), messages), has_witness=has_witness
-    )
-    if missing:
-        raise NotAllowedError(missing)
+    source_count = independence.count_sources(map_messages_to_sources(signal), messages)
+    if has_witness or source_count >= MIN_INDEPENDENT_SOURCES:
+        return
+    if source_count == 1:
+        raise NotAllowedError(
+            _(
+                "A second independent source is needed: tick a message from a different origin, or enter a first-hand "
+                "source."
+            )
+        )
+    raise NotAllowedError(_("Tick two messages from independent sources, or enter a first-hand source."))

@@ -8,9 +8,9 @@ from boucle.during.crisis.alerts import banner, display, initial_data, public_or
 from boucle.during.crisis.alerts.engine import phrases, responses
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories.models import Territory
 
 register = template.Library()
+register.simple_tag(banner.list_returns)
 
 
 @register.filter
@@ -36,11 +36,6 @@ def list_standing(context: template.Context, situation: Situation, lines: Sequen
     if any(each.is_evacuation for each in alerts):
         kept = [each for each in kept if not responses.says_to_await_order(each)]
     return kept
-
-
-@register.simple_tag
-def list_returns(territory: Territory) -> list[banner.AllClear]:
-    return banner.list_returns(territory)
 
 
 @register.filter

@@ -67,11 +67,8 @@ def room_offers(context: template.Context, room: Room, request_type: str) -> dic
 
 @register.simple_tag
 def list_evacuated_offers(listed: Sequence[offers.Offer], is_played: bool) -> list[Refuge]:
-    return _list_evacuated_refuges([each.record for each in listed if isinstance(each.record, Refuge)], is_played)
-
-
-def _list_evacuated_refuges(refuges: Sequence[Refuge], is_played: bool) -> list[Refuge]:
     """Return the refuges that lie under an order to leave: a real one, or that of a running exercise."""
+    refuges = [each.record for each in listed if isinstance(each.record, Refuge)]
     towns = {each.town_id for each in refuges}
     zones = Zone.objects.filter(kind=ZoneKind.EVACUATED, ended_at=None)
     zones = zones.filter(room__situation__territory__inward__inside__outward__outside__in=towns).distinct()

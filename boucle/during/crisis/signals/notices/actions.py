@@ -59,7 +59,9 @@ def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role:
         notice = current
         template = site_gettext("Correction published: “%(title)s”.")
     else:
-        notice = Notice.objects.get(pk=_create_notice(locked, cleaned, user).pk)
+        row = _propose_notice(locked.room, cleaned, user)
+        lifecycle_actions.publish(contribution=row, by=Principal(user=user))
+        notice = Notice.objects.get(pk=row.pk)
         template = site_gettext("Notice published: “%(title)s”.")
     _log_and_broadcast(locked, template % {"title": cleaned["title"]}, user, role)
     return notice
@@ -99,10 +101,6 @@ def find_correctable_notice(signal: Signal) -> Notice | None:
     last = notice.contribution.transitions.order_by("-number").first()
     is_over = notice.contribution.state == State.ARCHIVED and last is not None and last.reason == Reason.OUTDATED
     return notice if is_over else None
-
-
-def _create_notice(signal: Signal, content: dict[str, Any], user: User) -> Contribution:
-    return lifecycle_actions.publish(contribution=_propose_notice(signal.room, content, user), by=Principal(user=user))
 
 
 def _propose_notice(room: Room, content: dict[str, Any], user: User) -> Contribution:
