@@ -299,7 +299,7 @@ def _build_notice_kind() -> "registry.Kind":
 
     from boucle.during.crisis.models import Notice
     from boucle.during.crisis.signals.notices import actions as notices_actions
-    from boucle.during.crisis.signals.notices import columns, content
+    from boucle.during.crisis.signals.notices import content
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.situations.enums import Phase
 
@@ -316,7 +316,7 @@ def _build_notice_kind() -> "registry.Kind":
         search_text=content.get_search_text,
         render_markdown=content.build_full_text,
         filters=content.FILTERS,
-        columns=columns.COLUMNS,
+        columns=content.COLUMNS,
         url_name="crisis:notice",
         is_moderated=False,
         format_value=content.format_field,

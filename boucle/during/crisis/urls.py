@@ -9,7 +9,6 @@ from boucle.during.crisis.enums import VerificationLevel
 from boucle.during.crisis.group import views as group_views
 from boucle.during.crisis.log import entry_views
 from boucle.during.crisis.log import views as log_views
-from boucle.during.crisis.log.offline import views as offline_views
 from boucle.during.crisis.maps import views as maps_views
 from boucle.during.crisis.neighbour_sites import views as neighbour_sites_views
 from boucle.during.crisis.orders import views as orders_views
@@ -125,8 +124,8 @@ patterns = [  # staff routes
     # Handover
     path("room/offline.js", serve_worker, name="offline_worker"),
     path("room/<int:number>/handover/", handover_views.handover_detail, name="handover"),
-    path("room/<int:number>/log/reader/", offline_views.session_status, name="reader"),
-    path("room/<int:number>/log/file/", offline_views.import_entries, name="import_entries"),
+    path("room/<int:number>/log/reader/", log_views.session_status, name="reader"),
+    path("room/<int:number>/log/file/", log_views.import_entries, name="import_entries"),
     # Signals
     path("room/<int:number>/signals/", work_list, name="signals"),
     path("room/<int:number>/signals/<int:signal>/", pages.signal_detail, name="signal"),

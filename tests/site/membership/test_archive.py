@@ -25,7 +25,7 @@ from boucle.commons.search.indexing.actions import rebuild, update
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.alerts.subscribers.actions import subscriptions
 from boucle.during.crisis.alerts.subscribers.actions.importer import SubscriberImporter
-from boucle.during.crisis.log.offline.importer import LogImporter
+from boucle.during.crisis.log.importer import LogImporter
 from boucle.during.crisis.models import AlertSubscriber, LogEntry
 from boucle.during.mutual_aid.models import RegisterAccess, RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions

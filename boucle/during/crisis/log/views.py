@@ -1,26 +1,30 @@
-"""The log page, its exports, and the endpoint that syncs entries written offline."""
+"""The log page, its exports and its import, and the endpoints for log pages that an earlier release saved offline."""
 
 from typing import Any
 
 import orjson
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, JsonResponse, StreamingHttpResponse
+from django.middleware.csrf import get_token
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_POST
+from django.views.decorators.http import require_POST, require_safe
 
-from boucle.during.crisis.log import display, exports, listing
+from boucle.commons.imports.views import import_page
+from boucle.during.crisis.log import display, exports, importer, listing
 from boucle.during.crisis.log.actions.submission import submit_entry
 from boucle.during.crisis.log.filters import LogFilter
 from boucle.during.crisis.log.forms import EntryForm
 from boucle.during.crisis.models import LogEntry
-from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import attachments as core_attachments
 from boucle.foundation.core import clock, csv_writer, downloads, form_pages, ids, viewer
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.offline import queries as offline_queries
 
 MAX_SYNC_ENTRIES = 500  # per request
 PRINT_PAGE_SIZE = 1000
@@ -106,6 +110,35 @@ def _stream_export(ctx: RoomContext, log_filter: LogFilter, extension: str) -> H
     response = StreamingHttpResponse(content, content_type=content_type)
     name = exports.build_filename(ctx.room, extension)
     return downloads.as_file(response, name)
+
+
+@require_safe
+@never_cache
+def session_status(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Return the signed-in user's opaque identifier, a CSRF token and the server time.
+
+    A log page saved by an earlier release needs them to send its entries.
+    """
+    if not request.user.is_authenticated:
+        return JsonResponse({}, status=401)
+    ctx = get_room_context(request, number)
+    now = round(clock.now().timestamp() * 1000)
+    return JsonResponse(
+        {"reader": offline_queries.compute_user_fingerprint(ctx.user), "token": get_token(request), "now": now}
+    )
+
+
+@room_view("GET", "POST")
+def import_entries(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
+    """Import log entries from a file when their device cannot sync them."""
+    lede = _("A file saved from an offline device, or a spreadsheet with the columns “when” and “what”.")
+    return import_page(
+        request,
+        importer.LogImporter(ctx.room, ctx.user, ctx.role),
+        back_url=reverse("crisis:log", args=[ctx.room.pk]),
+        template="crisis/offline/import.html",
+        context={**build_page_context(ctx), "title": _("Import a file of entries"), "lede": lede},
+    )
 
 
 @require_POST

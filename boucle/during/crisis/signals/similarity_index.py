@@ -11,14 +11,16 @@ from django.db.models.functions import RowNumber
 from django.utils.text import Truncator
 
 from boucle.during.crisis.enums import MessageCategory, Origin, VerificationLevel
-from boucle.during.crisis.models import Message, Room, SimilarityKey
+from boucle.during.crisis.models import Message, Room, Signal, SimilarityKey
 from boucle.during.crisis.signals.engine import grouping, tokenizer
+from boucle.during.crisis.signals.engine.similarity import SUGGEST_THRESHOLD
 from boucle.during.crisis.signals.engine.tokenizer import TextFeatures
 from boucle.foundation.core import text as core_text
 
 LINK_LINE = re.compile(r"^[^:\n]{1,20}:\s*https?://\S+$", re.MULTILINE)  # "Source: https://…"
 EMAIL_ADDRESS = re.compile(r"(?<!\S)[^\s@]{1,64}@\S*")  # even a mistyped one
 TRANSCRIBED_ORIGINS = (Origin.PHONE, Origin.FIELD, Origin.LOG)
+MAX_SUGGESTIONS = 5
 
 
 def load_candidates(room: Room, all_features: Iterable[TextFeatures]) -> grouping.SignalIndex:
@@ -38,6 +40,18 @@ def load_candidates(room: Room, all_features: Iterable[TextFeatures]) -> groupin
         room.signals.filter(pk__in=likely, verification_level=VerificationLevel.DENIED).values_list("pk", flat=True)
     )
     return signals
+
+
+def list_similar_signals(signal: Signal) -> list[Signal]:
+    """Suggest signals that may be the same event, but are too different to merge automatically."""
+    first_message = signal.messages.defer("photo").order_by("id").first()
+    if first_message is None:
+        return []
+    features = extract_message_features(first_message, signal.reading)
+    found = load_candidates(signal.room, [features]).rank_matches(features, SUGGEST_THRESHOLD)
+    similar_ids = [each.signal for each in found if each.signal != signal.pk][:MAX_SUGGESTIONS]
+    rows = signal.room.signals.filter(merged_into=None).in_bulk(similar_ids)
+    return [rows[pk] for pk in similar_ids if pk in rows]
 
 
 def load_members(signals: grouping.SignalIndex, signal_ids: Collection[int]) -> None:

@@ -1,4 +1,4 @@
-"""Show whom a signal, a request or a task is about, and ask how they are."""
+"""Show whom a signal, a request or a task is about, and the numbers to call them back. Ask how they are."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -9,8 +9,9 @@ from boucle.during.cases import queries
 from boucle.during.cases.enums import MESSAGE, REQUEST
 from boucle.during.cases.forms import OutcomeForm
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Signal
+from boucle.during.crisis.models import Room, Signal
 from boucle.during.crisis.people.actions import access
+from boucle.during.crisis.people.actions.callbacks import load_and_log_callbacks
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.timeline import list_needs
 from boucle.during.crisis.signals import queries as signals_queries
@@ -57,6 +58,11 @@ def list_people(context: template.Context, item: Signal | Need) -> list[Person]:
     shown = [row.case for person in people for row in (person.row, *person.candidates)]
     access.log_access(situation=situation, cases=shown, user=user)
     return people
+
+
+@register.simple_tag(takes_context=True)
+def list_callbacks(context: template.Context, room: Room, case: Case) -> list[str]:
+    return load_and_log_callbacks(room=room, case=case, user=context["request"].user)
 
 
 def _list_candidates(case: Case, situation: Situation) -> list[Case]:

@@ -4,6 +4,7 @@ from typing import Any
 
 from django import template
 from django.forms import BaseForm
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions
@@ -25,6 +26,7 @@ from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 
 register = template.Library()
+MAX_LISTS = 15  # a device keeps 60 private pages
 
 
 @register.inclusion_tag("crisis/team/new_task.html")
@@ -42,6 +44,13 @@ def tasks_to_confirm(context: template.Context, situation: Situation) -> dict[st
 def shelter_links(context: template.Context, room: Room) -> dict[str, Any]:
     """Show each open shelter's check-in link, or the button that creates it. For members who may publish."""
     return {"shelters": room.shelters.filter(closed_at=None), "origin": build_shared_url(context["request"], "/")[:-1]}
+
+
+@register.simple_tag
+def list_register_urls(room: Room) -> str:
+    """Return the URLs of a crisis's registers, for `save_offline`."""
+    ids = room.shelters.filter(closed_at=None).values_list("pk", flat=True)[:MAX_LISTS]
+    return " ".join(reverse("crisis:shelter", args=[room.pk, pk]) for pk in ids)
 
 
 @register.inclusion_tag("crisis/workspace/start_buttons.html")

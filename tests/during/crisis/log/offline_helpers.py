@@ -2,7 +2,7 @@
 
 from types import SimpleNamespace
 
-from boucle.during.crisis.log.offline import importer
+from boucle.during.crisis.log import importer
 
 
 def import_entries(*, room, file, name, user, role, notes=None):

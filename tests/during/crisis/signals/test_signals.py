@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from boucle.during.crisis.enums import MessageCategory, Origin
 from boucle.during.crisis.models import LogEntry, Message, Signal
-from boucle.during.crisis.signals import suggestions
+from boucle.during.crisis.signals import similarity_index
 from boucle.during.crisis.signals.actions import ingest, membership, triage
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
 from boucle.foundation.lifecycle.models import ContactReading
@@ -165,4 +165,4 @@ def test_signals_that_may_be_the_same_are_shown_to_a_person(crew: Crew) -> None:
     receive(crew, *(f"Maison {number} sans courant impasse {number * 11}" for number in range(10, 20)))
     one, other = receive(crew, "Le gymnase Pagnol est ouvert, 60 lits", "On peut dormir au gymnase Marcel Pagnol")
     assert one.signal_id != other.signal_id
-    assert suggestions.list_similar_signals(one.signal) == [other.signal]
+    assert similarity_index.list_similar_signals(one.signal) == [other.signal]

@@ -1,6 +1,7 @@
-"""The callbacks that `lifecycle.registry` needs for public notices: serialization, search text, labels and filters."""
+"""The callbacks that `lifecycle.registry` needs for public notices: serialization, search, labels, filters, columns."""
 
 from collections.abc import Callable
+from operator import attrgetter
 from typing import Any
 
 from django.db.models import QuerySet
@@ -12,6 +13,7 @@ from boucle.during.crisis.models import Notice, Zone
 from boucle.during.crisis.signals import rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.registry import Column
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 PLAIN_FIELDS = ("topic", "is_denial", "said", "seen")
@@ -29,6 +31,18 @@ LABELS = {
     "until": gettext_lazy("Until"),
     "signal": gettext_lazy("Signal"),
 }
+COLUMNS = (  # exported beside those of every contribution
+    Column("is_denial", gettext_lazy("whether it denies a rumour"), attrgetter("notice.is_denial")),
+    Column("said", gettext_lazy("for a denial: the rumour"), attrgetter("notice.said")),
+    Column("seen", gettext_lazy("for a denial: where it is circulating"), attrgetter("notice.seen")),
+    Column(
+        "topic",
+        gettext_lazy("road, water, food, shelter, power, health, flood, building or other"),
+        attrgetter("notice.topic"),
+    ),
+    Column("since", gettext_lazy("since when it has applied"), attrgetter("notice.since")),
+    Column("until", gettext_lazy("until when; empty: not known"), attrgetter("notice.until")),
+)
 
 
 def serialize_notice(contribution: Contribution) -> dict[str, Any]:

@@ -13,7 +13,7 @@ from django.db.models import Q, QuerySet
 from boucle.during.crisis import rules
 from boucle.during.crisis.enums import CapMessageType, VerificationLevel
 from boucle.during.crisis.models import Message, Notice, PublicAlert, Room, Signal, Zone
-from boucle.during.crisis.signals import suggestions
+from boucle.during.crisis.signals import similarity_index
 from boucle.during.crisis.signals.engine import tokenizer
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import fast_select
@@ -33,7 +33,7 @@ def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Noti
     """
     is_denied = signal.verification_level == VerificationLevel.DENIED
     notices = _select_overlapping(signal.room.situation).filter(is_denial=not is_denied).exclude(signal=signal)
-    similar = suggestions.list_similar_signals(signal) if notices else []
+    similar = similarity_index.list_similar_signals(signal) if notices else []
     found = {
         notice: notice.signal in similar
         or _count_shared(f"{signal.title} {signal.place}", notice.said or notice.contribution.title)

@@ -17,7 +17,7 @@ from boucle.during.crisis.enums import (
     Urgency,
 )
 from boucle.during.crisis.models import Message, Signal
-from boucle.during.crisis.signals import queries, queue, suggestions
+from boucle.during.crisis.signals import queries, queue, similarity_index
 from boucle.during.crisis.signals.actions import sms, triage
 from boucle.during.crisis.views import RoomContext, render_room, room_view
 from boucle.foundation.core import ids
@@ -84,7 +84,7 @@ def render_signal(
         "refused_command": refused,
         "shows_contacts": "who" in request.GET,
         "is_rescue": queries.is_rescue(found),
-        "similar_signals": suggestions.list_similar_signals(found),
+        "similar_signals": similarity_index.list_similar_signals(found),
     }
     return render_room(request, ctx, "crisis/signals/signal.html", context, status=status)
 
