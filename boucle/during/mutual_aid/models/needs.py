@@ -5,7 +5,7 @@ request, such as children or money (`Sensitivity`).
 """
 
 from datetime import datetime, time, timedelta
-from typing import Any, Self
+from typing import Self
 
 from django.conf import settings
 from django.db import models
@@ -38,11 +38,6 @@ MIN_ANSWER_DELAY = timedelta(minutes=30)
 MAX_ANSWER_DELAY = timedelta(days=2)
 FOLLOW_UP_TIME = time(9)
 WEEK = timedelta(days=7)
-
-
-def is_danger_declared(need: Any) -> bool:
-    """A declaration from before the alarm was last lowered no longer counts."""
-    return bool(need.urgent_since and need.danger_declared_at and need.danger_declared_at >= need.urgent_since)
 
 
 class Need(models.Model):
@@ -134,10 +129,6 @@ class Need(models.Model):
         despair.
         """
         return self.urgent_since is not None and self.stage in OPEN_STAGES
-
-    @property
-    def is_danger_declared(self) -> bool:
-        return is_danger_declared(self)
 
     @property
     def is_lift(self) -> bool:

@@ -15,7 +15,7 @@ from boucle.during.cases.enums import CaseStatus
 from boucle.during.cases.models import Case
 from boucle.during.mutual_aid.enums import Event, Stage
 from boucle.during.mutual_aid.models import Match, Need, Note, Notification
-from boucle.during.mutual_aid.models.needs import URGENT_DEADLINE, is_danger_declared
+from boucle.during.mutual_aid.models.needs import URGENT_DEADLINE
 from boucle.during.mutual_aid.models.notifications import MAX_UNANSWERED_CALLBACKS
 from boucle.during.mutual_aid.queries import callbacks, needs
 from boucle.during.mutual_aid.queries.needs import DEADLINE_WARNING, SNOOZE
@@ -88,9 +88,14 @@ def _build_need(need: Any) -> Facts:
 
 
 def _rank_emergency(need: Any) -> Rank:
-    if is_danger_declared(need):
+    if _is_danger_declared(need):
         return Rank.DANGER
     return Rank.TRANSPORT if need.case_status == CaseStatus.TRANSPORT else Rank.POSSIBLE_DANGER
+
+
+def _is_danger_declared(need: Any) -> bool:
+    """A declaration from before the alarm was last lowered no longer counts."""
+    return bool(need.urgent_since and need.danger_declared_at and need.danger_declared_at >= need.urgent_since)
 
 
 def _format_warning_status(need: Any) -> str:

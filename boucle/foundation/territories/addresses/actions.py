@@ -70,7 +70,6 @@ class ParsedAddresses:
     streets: dict[StreetKey, bytearray] = field(default_factory=dict)
     communes: dict[CommuneKey, tuple[str, str]] = field(default_factory=dict)  # name, postal code
     hamlets: set[StreetKey] = field(default_factory=set)
-    without_point: int = 0
 
 
 def load_addresses(
@@ -84,7 +83,7 @@ def load_addresses(
     content = ParsedAddresses()
     for path in paths:
         _read_file(path, content, on_progress)
-    report = ImportReport(without_point=content.without_point)
+    report = ImportReport()
     territories = _match_communes(content, report)
     if only_ids is not None:
         territories = {commune: pk for commune, pk in territories.items() if pk in only_ids}

@@ -36,7 +36,6 @@ class ParsedAddress:
     words: tuple[str, ...]
     postal_codes: tuple[str, ...] = ()
     suffixes: dict[str, str] = field(default_factory=dict)
-    has_extra_text: bool = False  # a floor or box number
 
     @property
     def has_street(self) -> bool:
@@ -69,7 +68,6 @@ class ParsedAddress:
 
 def parse_address(line: str) -> ParsedAddress:
     folded = COUNTRY.sub(r"\1", text.fold(text.clean_line(line[:MAX_INPUT_LENGTH])))
-    has_extra_text = UNIT.search(folded) is not None
     folded = NUMBER_RANGE.sub(r"\1", UNIT.sub(" , ", folded))
     codes = tuple(match[1] for match in POSTAL_CODE.finditer(folded) if _is_postal_code(match, folded))
     for code in codes:
@@ -89,9 +87,7 @@ def parse_address(line: str) -> ParsedAddress:
             found.append(part)
         elif part != "," and part not in NOISE_WORDS:
             found.append(part)
-    return ParsedAddress(
-        tuple(found), tuple(tokens.normalize_words(found)) if found else (), codes, suffixes, has_extra_text
-    )
+    return ParsedAddress(tuple(found), tuple(tokens.normalize_words(found)) if found else (), codes, suffixes)
 
 
 def _is_suffix(follows: list[str]) -> bool:

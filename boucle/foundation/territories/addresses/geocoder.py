@@ -1,7 +1,7 @@
 """Rank the base's addresses against free text, such as `12 av du mal joffre`. `reader` decides what it means."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import NamedTuple
 
 from boucle.foundation.territories.addresses import address_parser, house_numbers, lookups, repairs, similarity, tokens
@@ -35,7 +35,6 @@ class Match:
     is_exact: bool
     population: int  # of the commune; used to break ties
     score: float
-    has_extra_text: bool  # the input also has a venue name, a floor…
     row: lookups.StreetRow
     typed: tuple[str, ...]  # the input's words, with their spaces corrected
 
@@ -72,7 +71,6 @@ class StreetMatch(NamedTuple):
 
     score: float
     number: str
-    has_extra_text: bool
     street: lookups.StreetRow
     name: str
 
@@ -117,7 +115,6 @@ def _match_line(line: str, inside: Territory | None, limit: int) -> GeocodeResul
     best = GeocodeResult()
     for attempt in range(MAX_PARSE_ATTEMPTS):
         query = address_parser.parse_address(line)
-        query = replace(query, has_extra_text=query.has_extra_text or attempt > 0)
         if attempt == 0 or query.has_street:
             best = max(best, _match_address(query, inside, limit), key=lambda one: one.score)
         line = address_parser.strip_venue_name(line)
@@ -217,7 +214,6 @@ def _build_address(match: StreetMatch, query: address_parser.ParsedAddress) -> M
         spot.is_exact,
         street.population or 0,
         score,
-        match.has_extra_text or query.has_extra_text,
         street,
         query.words,
     )

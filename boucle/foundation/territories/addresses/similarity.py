@@ -42,8 +42,8 @@ def compute_word_similarity(entered: str, known: str) -> float:
     )
 
 
-def match_street(entered: Sequence[str], street: Sequence[str], around: Sequence[str]) -> tuple[float, str, bool]:
-    """Compare the entered words with a street's, and return `(score, house number, has unmatched words)`.
+def match_street(entered: Sequence[str], street: Sequence[str], around: Sequence[str]) -> tuple[float, str]:
+    """Compare the entered words with a street's, and return `(score, house number)`.
 
     The score is from 0 to 1. `around` holds the words of the commune and locality, which the input may include without
     penalty.
@@ -61,16 +61,13 @@ def match_street(entered: Sequence[str], street: Sequence[str], around: Sequence
             total += entered_weight
             explained += entered_weight * score
     house = next((word for word, _ in remaining if word.isdigit()), "")
-    has_extra_text = False
     for word, entered_weight in remaining:
         if word != house:
             score = max((compute_word_similarity(word, known) for known in around), default=0.0)
-            has_extra_text = has_extra_text or not score
             total += entered_weight
             explained += entered_weight * score
     return (
         INPUT_COVERAGE_WEIGHT * explained / (total or 1.0)
         + (1 - INPUT_COVERAGE_WEIGHT) * matched_weight / street_weight,
         house,
-        has_extra_text,
     )

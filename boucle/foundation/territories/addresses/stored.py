@@ -124,14 +124,14 @@ def build_search_text(words: str, path: str = "") -> Concat:
     )
 
 
-def match_doubtful(path: str = "") -> models.Q:
+def match_doubtful() -> models.Q:
     """Match the rows for which `Address.is_doubtful` is true."""
     precisions = [Precision.SEVERAL.value, Precision.UNKNOWN.value]
-    return models.Q((f"{path}address_parts__precision__in", precisions)) & ~match_settled(path)
+    return models.Q(address_parts__precision__in=precisions) & ~match_settled()
 
 
-def match_settled(path: str = "") -> models.Q:
-    return models.Q((f"{path}address_parts__has_any_keys", ["is_confirmed", "pin"]))
+def match_settled() -> models.Q:
+    return models.Q(address_parts__has_any_keys=["is_confirmed", "pin"])
 
 
 def _compute_checksum(words: str) -> int:

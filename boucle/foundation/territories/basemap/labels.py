@@ -48,7 +48,7 @@ class Label:
 
 
 def place_labels(traces: Traces) -> list[Label]:
-    streets = list(_merge_named_lines(traces))
+    streets = _merge_named_lines(traces)
     places = sorted(traces.places, key=lambda place: (kinds.PLACES[place.rank][0], place.text, place.x))
     labels: list[Label] = []
     for zoom in range(ZOOMS[0], MAX_ZOOM):
@@ -56,13 +56,10 @@ def place_labels(traces: Traces) -> list[Label]:
         for label in labels:
             if label.last >= zoom:
                 grid.occupy(label)
-        before = len(labels)
         labels += grid.label_places(places)
         for street in streets:
             if zoom >= FIRST_LABEL_ZOOM[street.kind]:
                 labels += grid.label_line(street)
-        if len(labels) > before:
-            labels.sort(key=lambda label: label.first)
     return labels
 
 
@@ -74,7 +71,7 @@ class NamedLine:
     along: Array  # distance of each point from the start
 
 
-def _merge_named_lines(traces: Traces) -> Iterator[NamedLine]:
+def _merge_named_lines(traces: Traces) -> list[NamedLine]:
     pieces: dict[int, list[int]] = defaultdict(list)
     for index in np.flatnonzero(traces.names != NO_NAME).tolist():
         if traces.kinds[index] in FIRST_LABEL_ZOOM:
@@ -87,7 +84,7 @@ def _merge_named_lines(traces: Traces) -> Iterator[NamedLine]:
             points = shapely.get_coordinates(part)
             along = np.concatenate([[0], np.cumsum(np.hypot(*np.diff(points, axis=0).T))])
             lines.append(NamedLine(traces.texts[name], kind, points, along))
-    return iter(sorted(lines, key=lambda line: (-line.kind, -line.along[-1], line.text)))
+    return sorted(lines, key=lambda line: (-line.kind, -line.along[-1], line.text))
 
 
 class CollisionGrid:
