@@ -90,9 +90,6 @@ class Correction(models.Model):
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["recovery", "code"], name="deadline_corrected_once")]
 
-    def __str__(self) -> str:
-        return self.code
-
 
 class VictimFile(models.Model):
     """One household's damage in one event. Its case says who and where they are.

@@ -151,9 +151,6 @@ class PostalName(models.Model):
             models.Index(fields=["postal_code"], name="postal_name_code", opclasses=["text_pattern_ops"]),
         ]
 
-    def __str__(self) -> str:
-        return f"{self.postal_code} {self.folded}".strip()
-
 
 class Outline(models.Model):
     """A border, stored apart from `Territory` so that lists do not load geometry."""
@@ -181,9 +178,6 @@ class Outline(models.Model):
             )
         ]
         indexes = [models.Index(fields=["south", "north"], name="outline_box")]
-
-    def __str__(self) -> str:
-        return str(self.territory)
 
 
 class Street(models.Model):
@@ -223,9 +217,6 @@ class StreetWord(models.Model):
     class Meta:
         indexes = [models.Index(fields=["backwards"], name="street_word_end", opclasses=["text_pattern_ops"])]
 
-    def __str__(self) -> str:
-        return self.word
-
 
 class StreetWordUse(models.Model):
     """Links a word to a street. The commune is repeated here, so that a word can be searched within one commune."""
@@ -255,9 +246,6 @@ class DatasetLoad(models.Model):
             models.UniqueConstraint(fields=["dataset"], condition=models.Q(commune=None), name="site_load_once"),
         ]
 
-    def __str__(self) -> str:
-        return self.dataset
-
 
 class KnownRisk(models.Model):
     """A risk that the national register (GASPAR) lists for a commune."""
@@ -270,6 +258,3 @@ class KnownRisk(models.Model):
     class Meta:
         ordering = ["territory", "code"]
         constraints = [models.UniqueConstraint(fields=["territory", "code"], name="known_risk_once")]
-
-    def __str__(self) -> str:
-        return self.label

@@ -30,6 +30,3 @@ class Finding(models.Model):
     class Meta:
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["town", "dataset", "key"], name="finding_once")]
-
-    def __str__(self) -> str:
-        return self.key

@@ -62,9 +62,6 @@ class RegisterAccess(models.Model):
     class Meta:
         ordering = ["-pk"]
 
-    def __str__(self) -> str:
-        return f"{self.action} {self.at:%Y-%m-%d}"
-
 
 class Campaign(models.Model):
     """A campaign of welfare calls to people in the register. A month after it ends, only its counts are kept."""
@@ -82,9 +79,6 @@ class Campaign(models.Model):
 
     class Meta:
         ordering = ["-pk"]
-
-    def __str__(self) -> str:
-        return self.name
 
     @property
     def open_situation(self) -> Situation | None:

@@ -19,9 +19,6 @@ class Circle(models.Model):
     class Meta:
         ordering = ["-pk"]
 
-    def __str__(self) -> str:
-        return self.name
-
 
 class Member(models.Model):
     circle = models.ForeignKey(Circle, models.CASCADE, related_name="members")
@@ -40,9 +37,6 @@ class Member(models.Model):
                 violation_error_message=_("Somebody here has this nickname: choose another one."),
             )
         ]
-
-    def __str__(self) -> str:
-        return self.nickname
 
 
 class CircleNote(models.Model):

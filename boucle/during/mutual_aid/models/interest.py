@@ -24,9 +24,6 @@ class InterestCall(models.Model):
     class Meta:
         ordering = ["-pk"]
 
-    def __str__(self) -> str:
-        return self.title
-
 
 class Application(models.Model):
     """An application to a call for interest. The sender's details are in the contact."""
@@ -51,9 +48,6 @@ class Application(models.Model):
                 violation_error_message=_("Each response must be given a reason."),
             )
         ]
-
-    def __str__(self) -> str:
-        return self.organisation
 
     @property
     def total(self) -> int:

@@ -43,9 +43,6 @@ class Notification(models.Model):
     class Meta:
         ordering = ["pk"]
 
-    def __str__(self) -> str:
-        return self.key
-
     @property
     def mark(self) -> str:
         """Return the part of `key` that distinguishes repeated notifications of the same event.
