@@ -7,7 +7,6 @@ from boucle.after.library.references import actions as references_actions
 from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.models import Plan
 from boucle.before.town.enums import Content
-from boucle.before.town.importing import importer
 from boucle.commons.opendata.actions import batches, runs
 from boucle.commons.opendata.queries import imports as opendata_imports
 from boucle.foundation.lifecycle import registry
@@ -16,6 +15,7 @@ from boucle.together.consultations.draw import actions as draw_actions
 from boucle.together.consultations.draw import files
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.panel import imports
+from tests.before.plans.entries_import_helpers import import_entries
 from tests.before.plans.entries_leaks_helpers import SECRET
 from tests.factories import accounts, consultations, panels, plan_entries, plans
 
@@ -69,9 +69,7 @@ def importable() -> list[registry.Kind]:
 def import_means(plan: Plan) -> str:
     """Import means; return the reference of their section."""
     section = plan_entries.section(Content.MEANS, of=plan)
-    importer.import_entries(
-        entry_set=SectionEntries(section), user=plans.manager(plan), file=file(MEANS), is_dry_run=False
-    )
+    import_entries(entry_set=SectionEntries(section), user=plans.manager(plan), file=file(MEANS), is_dry_run=False)
     assert section.contribution is not None
     return section.contribution.reference
 

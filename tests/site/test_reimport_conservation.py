@@ -13,7 +13,6 @@ from boucle.before.dominos.files import parser as dominos_parser
 from boucle.before.plans.entries import types
 from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.town.enums import Content
-from boucle.before.town.importing import importer
 from boucle.during.crisis.alerts.subscribers.actions import importer as importer_actions
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.mutual_aid.models import RegisteredPerson
@@ -25,6 +24,7 @@ from boucle.together.consultations.budget import import_report, spreadsheets
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.panel import imports as panel_imports
 from tests import import_pages
+from tests.before.plans.entries_import_helpers import import_entries
 from tests.commons.opendata import import_helpers
 from tests.factories import accounts, consultations, dominos, mutual_aid, panels, plan_entries, plans
 
@@ -47,7 +47,7 @@ def plan_list(content):
     user = plans.manager(section.plan)
 
     def run(file):
-        report = importer.import_entries(entry_set=SectionEntries(section), user=user, file=file, is_dry_run=False)
+        report = import_entries(entry_set=SectionEntries(section), user=user, file=file, is_dry_run=False)
         assert report.unused_columns == []
         return type_.model.objects.values(*type_.labels, *CONTACT), [row.sentence for row in report.rows]
 

@@ -11,14 +11,14 @@ from django.utils import translation
 from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.models import EntryChange, Section
 from boucle.before.town.enums import Content, Ownership
-from boucle.before.town.importing import engine, importer, publication
+from boucle.before.town.importing import engine, publication
 from boucle.before.town.importing.row_parser import ParsedRow, RowParser
 from boucle.before.town.models import Equipment, Refuge, Role, Site
 from boucle.foundation.files import Row
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from tests import scenes
-from tests.before.plans.entries_import_helpers import outcomes, run_import
+from tests.before.plans.entries_import_helpers import import_entries, outcomes, run_import
 from tests.factories import accounts, addresses, plan_entries, plans
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 
@@ -136,7 +136,7 @@ def test_an_unreadable_list_is_reported(section: Section) -> None:
     with pytest.raises(NotAllowedError, match="2000"):
         run_import(section, "Fonction,Service\n" + "Pompiers,Liège\n" * 2001)
     with pytest.raises(ForbiddenError):
-        importer.import_entries(
+        import_entries(
             entry_set=SectionEntries(section),
             user=accounts.stranger(),
             file=io.BytesIO(DIRECTORY.encode()),

@@ -148,12 +148,10 @@ def test_a_corrected_mobile_reaches_the_same_person_as_a_deputy(section):
 
 def test_a_workbook_keeps_its_line_numbers_once_converted():
     workbook = write_xlsx({"Liste": [["Annuaire"], [], ["Fonction", "Nom"], ["Maire", "Ida\nRoux"], ["DGS", "Luc"]]})
-    rows, columns, _notes = importer.parse_file(io.BytesIO(workbook), Content.DIRECTORY)
-    assert ([row.line for row in rows], columns) == ([4, 5], ["Fonction", "Nom"])
-    rows, _columns, _notes = importer.parse_file(
-        io.BytesIO(csv_text.read_as_csv(io.BytesIO(workbook)).encode()), Content.DIRECTORY
-    )
-    assert [row.line for row in rows] == [4, 5]
+    sheet = importer.read_sheet(io.BytesIO(workbook), Content.DIRECTORY)
+    assert ([row.line for row in sheet.rows], sheet.table.columns) == ([4, 5], ["Fonction", "Nom"])
+    sheet = importer.read_sheet(io.BytesIO(csv_text.read_as_csv(io.BytesIO(workbook)).encode()), Content.DIRECTORY)
+    assert [row.line for row in sheet.rows] == [4, 5]
 
 
 def test_a_merged_quantity_counts_once_and_a_repeated_row_quotes_its_own(db):

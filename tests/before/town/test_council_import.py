@@ -2,10 +2,10 @@
 
 import io
 
-from boucle.before.town.importing import importer
 from boucle.before.town.models import Role
 from boucle.before.town.records import types
 from boucle.before.town.records.sets import TownEntries
+from tests.before.plans.entries_import_helpers import import_entries
 
 COUNCIL = """\
 Code de la commune;Libellé de la commune;Nom de l'élu;Prénom de l'élu;Date de naissance;Libellé de la fonction
@@ -19,9 +19,7 @@ Code de la commune;Libellé de la commune;Nom de l'élu;Prénom de l'élu;Date d
 def test_each_councillor_becomes_one_contact_even_without_a_function(empty_village) -> None:
     entries = TownEntries(empty_village.place, types.BY_MODEL[Role])
     for _time in range(2):
-        importer.import_entries(
-            entry_set=entries, user=empty_village.user, file=io.BytesIO(COUNCIL.encode()), is_dry_run=False
-        )
+        import_entries(entry_set=entries, user=empty_village.user, file=io.BytesIO(COUNCIL.encode()), is_dry_run=False)
     assert sorted(Role.objects.values_list("contact__name", "function")) == [
         ("Lise BLANC", "Membre du conseil"),
         ("Marc FORT", "Membre du conseil"),

@@ -16,7 +16,6 @@ from boucle.before.plans.importing import actions as plan_import
 from boucle.before.plans.importing import preview
 from boucle.before.plans.models import Activation, Plan, Recipient
 from boucle.before.town.enums import Content
-from boucle.before.town.importing import importer as records_importer
 from boucle.before.town.importing import risk_import
 from boucle.before.town.records import types
 from boucle.before.town.records.queries import select_records
@@ -44,6 +43,7 @@ from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.models import Departure, Territory
 from boucle.site.membership import actions, exports, tables
 from tests import import_pages, scenes
+from tests.before.plans.entries_import_helpers import import_entries
 from tests.commons.opendata import import_helpers
 from tests.factories import (
     accounts,
@@ -150,9 +150,7 @@ def test_the_register_and_the_subscribers_read_back(hosting, files):
 def test_the_records_read_back(hosting, files, content):
     type_, new = types.BY_CONTENT[content], hosting.collonges
     file = io.BytesIO(files[f"records/{content}.csv"])
-    report = records_importer.import_entries(
-        entry_set=TownEntries(new.place, type_), user=new.lead, file=file, is_dry_run=False
-    )
+    report = import_entries(entry_set=TownEntries(new.place, type_), user=new.lead, file=file, is_dry_run=False)
     names = [*type_.fields, "contact__name", "contact__phone", "contact__email"]
     before, after = ([*select_records(type_.model, each).values(*names)] for each in (hosting.bron.place, new.place))
     assert (report.unused_columns, len(after), after) == ([], 1, before)

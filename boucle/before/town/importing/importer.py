@@ -1,7 +1,7 @@
 """Import entries from a file, or preview the import, and report the outcome of each row."""
 
 from collections.abc import Container, Mapping
-from typing import Any, BinaryIO
+from typing import BinaryIO
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -14,7 +14,6 @@ from boucle.before.town.records.sets import EntrySet
 from boucle.before.town.records.types import EntryType
 from boucle.commons.imports import actions as imports_actions
 from boucle.commons.imports import sheets
-from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -22,11 +21,6 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_ROWS = 2000
 SAMPLE_ROWS = 50
-
-
-def import_entries(*, entry_set: EntrySet, file: BinaryIO, **options: Any) -> EntryReport:
-    """Read a file and import it, with the options of `import_sheet`."""
-    return import_sheet(entry_set=entry_set, sheet=read_sheet(file, entry_set.type.content), **options)
 
 
 @transaction.atomic
@@ -108,12 +102,6 @@ def _link_deputies(entry_set: EntrySet, principals: Mapping[int, str]) -> list[s
     warning = _("“%(deputy)s” could not be set as the deputy of “%(principal)s”. Choose whom they replace by hand.")
     unlinked = contacts.link_deputies(entry_set.select(), principals)
     return [warning % {"deputy": deputy, "principal": principals[deputy.pk][:120]} for deputy in unlinked]
-
-
-def parse_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str], list[str]]:
-    """Return the file's (rows, column names, notes for the user). Raises if it is unreadable, empty or too long."""
-    sheet = read_sheet(file, content)
-    return sheet.rows, sheet.table.columns, sheet.notes
 
 
 def read_sheet(file: BinaryIO, content: str, worksheet: str = "") -> sheets.Sheet:
