@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from typing import Any
-from uuid import NAMESPACE_OID, UUID, uuid5
+from uuid import UUID
 
 from django.db import transaction
 from django.db.models import Q
@@ -43,10 +43,6 @@ def open_file(*, recovery: Recovery, form_key: UUID, values: Mapping[str, Any]) 
     file.contact = Contact(purpose=Purpose.SUBSCRIBER, consent_at=clock.now(), keep_until=RETAIN_INDEFINITELY)
     _apply(file, {"email": "", **values})
     return file, True
-
-
-def derive_key(*origin: object) -> UUID:
-    return uuid5(NAMESPACE_OID, " ".join(map(str, origin)))
 
 
 @transaction.atomic

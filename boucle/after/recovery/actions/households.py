@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
+from uuid import NAMESPACE_OID, UUID
 
 from django.db import transaction
 from django.db.models import Q
@@ -17,7 +18,7 @@ from boucle.during.cases.actions import reports
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_keys
 from boucle.foundation.core.languages import site_gettext
 
 
@@ -29,7 +30,7 @@ def open_displaced(*, recovery: Recovery) -> None:
 
 def open_from_case(*, recovery: Recovery, case: Case, **values: Any) -> VictimFile:
     """Return the file that stands for a listed household, which may have declared already."""
-    key = files.derive_key("case", recovery.pk, case.pk)
+    key = _derive_key(recovery, case)
     file, is_new = files.open_file(recovery=recovery, form_key=key, values=describe_case(case) | values)
     if not is_new:
         return file.merged_into or file
@@ -114,7 +115,7 @@ def follow_register(*, recovery: Recovery) -> int:
     arrivals = queries.list_arrivals(recovery)
     unfiled = list(queries.select_cases(recovery).filter(pk__in=arrivals))
     erased = set(recovery.files.filter(contact=None).values_list("form_key", flat=True)) if unfiled else set()
-    new = [each for each in unfiled if files.derive_key("case", recovery.pk, each.pk) not in erased]
+    new = [each for each in unfiled if _derive_key(recovery, each) not in erased]
     for case in new:
         with transaction.atomic():
             open_from_case(recovery=recovery, case=case, lodging=Lodging.SHELTER, lodging_place="")
@@ -126,6 +127,10 @@ def follow_register(*, recovery: Recovery) -> int:
     for file in gone:
         _move(file, "", site_gettext("The household has left its shelter."))
     return len(new) + len(arrived) + len(gone)
+
+
+def _derive_key(recovery: Recovery, case: Case) -> UUID:
+    return form_keys.derive(NAMESPACE_OID, "case", recovery.pk, case.pk)
 
 
 def _is_outdated(file: VictimFile, arrivals: Mapping[int, datetime]) -> bool:

@@ -4,11 +4,9 @@ from collections.abc import Iterable
 from datetime import timedelta
 from typing import Any
 
-from django.conf import settings
 from django.db import transaction
 from django.db.models import Q
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.before.town import events
@@ -22,6 +20,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.core import clock, sms
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.messages.actions.notifier import Email, notify
 from boucle.foundation.server.queries import mail_server
@@ -44,7 +43,7 @@ def ask_holders(*, town: Territory, user: User) -> tuple[int, int]:
         register.save(update_fields=["check_started_on"])
         events.check_started.send(Territory, town=town)
     holders = list(queries.select_pending_holders(town).filter(has_left=False).select_related("contact"))
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         asked = [holder.pk for holder in holders if _send_link(holder, town)]
     Holder.objects.filter(pk__in=asked).update(asked_on=clock.today())
     return len(asked), len(holders) - len(asked)
@@ -145,7 +144,7 @@ def send_reminders() -> None:
 @transaction.atomic
 def _remind(register: Register) -> None:
     town = register.town
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         notify(
             to=list_nearest_coordinators(town.pk),
             key=f"town-check-due:{town.pk}:{clock.today()}",

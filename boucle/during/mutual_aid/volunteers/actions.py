@@ -142,7 +142,7 @@ def _select_past_matches(offers: QuerySet[Offer]) -> QuerySet[Match]:
 def _warn_former_requesters(offers: QuerySet[Offer]) -> None:
     """Warn the requesters of past matches, except those who reported the volunteer."""
     for match in _select_past_matches(offers).filter(~Q(reported_by_helper=False)).order_by("need"):
-        notifications.warn_former_requester(match)
+        notifications.warn_requester(match)
     notifications.reword_undelivered(Notification.objects.filter(match__offer__in=offers))
 
 

@@ -157,7 +157,7 @@ def list_similar_words(entered: Collection[str]) -> set[str]:
             prefixes += [("word", word[:half]), ("backwards", end[::-1])]
     if not prefixes:
         return set()
-    if connection.vendor == "sqlite":  # see queries/prefixes.py
+    if connection.vendor == "sqlite":  # see `search.match_prefix`
         condition = " OR ".join(f"({column} >= %s AND {column} < %s)" for column, _ in prefixes)
         values = [value for _, start in prefixes for value in (start, start + MAX_CHARACTER)]
     else:

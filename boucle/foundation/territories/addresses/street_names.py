@@ -58,8 +58,8 @@ def _compare(match: geocoder.Match) -> Comparison:
     name = tokens.drop_year(tokens.tokenize_street(match.street))
     locality = lookups.tokenize_commune(match.locality)
     typed = tokens.drop_year([word for word in match.typed if word in name or word not in locality])
-    name_type, name_words = _split_type(name)
-    typed_type, typed_words = _split_type(typed)
+    name_type, name_words = tokens.split_type(name)
+    typed_type, typed_words = tokens.split_type(typed)
     missing = list(name_words)
     extra = []
     for word in sorted(typed_words, key=lambda each: each not in name_words):
@@ -79,14 +79,6 @@ def _compare(match: geocoder.Match) -> Comparison:
         has_surname=has_a_word and name_words[-1:] != missing[-1:],
         has_extra_words=bool(extra),
     )
-
-
-def _split_type(words: Sequence[str]) -> tuple[str, list[str]]:
-    others = list(words)
-    street_type = next((word for word in words if word in tokens.STREET_TYPES), "")
-    if street_type:
-        others.remove(street_type)
-    return street_type, others
 
 
 def _may_stand_for(typed: str, known: str) -> bool:

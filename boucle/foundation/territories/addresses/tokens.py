@@ -155,15 +155,20 @@ def compute_phonetic_key(word: str) -> str:
     return word
 
 
+def split_type(words: Sequence[str]) -> tuple[str, list[str]]:
+    others = list(words)
+    street_type = next((word for word in words if word in STREET_TYPES), "")
+    if street_type:
+        others.remove(street_type)
+    return street_type, others
+
+
 def select_keywords(words: Sequence[str]) -> list[str]:
     """Return a street's words without the street type, such as "rue".
 
     Only the first street type is removed. A name that has no other word is returned whole.
     """
-    street_type = next((word for word in words if word in STREET_TYPES), "")
-    keywords = list(words)
-    if street_type:
-        keywords.remove(street_type)
+    _street_type, keywords = split_type(words)
     return list(dict.fromkeys(keywords or words))
 
 

@@ -16,6 +16,7 @@ from boucle.foundation.files.engine import geojson
 from boucle.foundation.territories.basemap import extract, kinds
 from boucle.foundation.territories.basemap.kinds import Kind
 from boucle.foundation.territories.basemap.traces import NO_NAME, TraceCollector, Traces
+from boucle.foundation.territories.engine import outlines
 
 NAME_KEYS = ("name", "nom", "nom_voie", "NOM_VOIE", "nom_rue")
 NAME_LIST = re.compile(r"""\[['"](.+?)['"],""")  # several names as a list: use the first
@@ -38,7 +39,7 @@ def read_streets(path: Path, area: tiles.Box | None) -> Traces:
     for feature in _read_features(path):
         tags = {key: str(value) for key, value in feature["properties"].items() if value}
         shape = geojson.parse_shape(feature["geometry"])
-        if shape is None or shape.is_empty or not _is_in_degrees(shape):
+        if shape is None or shape.is_empty or not outlines.is_in_degrees(shape):
             continue
         parts = shapely.get_parts(shapely.force_2d(shape))
         if shape.geom_type.endswith("LineString"):
@@ -63,11 +64,6 @@ def _read_features(path: Path) -> Iterator[dict[str, Any]]:
         raise
     except (OSError, TranslatableError) as error:
         raise extract.InvalidExtractError(path.name) from error
-
-
-def _is_in_degrees(shape: Any) -> bool:
-    west, south, east, north = shape.bounds
-    return bool(-180 <= west <= east <= 180 and -90 <= south <= north <= 90)
 
 
 def _get_name(tags: dict[str, str]) -> str:

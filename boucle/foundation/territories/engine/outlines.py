@@ -33,7 +33,7 @@ def parse_border(geometry: object) -> Border:
         raise InvalidGeometryError from error
     is_valid = bool(shape.is_valid)
     surface = _extract_polygons(shape if is_valid else shapely.make_valid(shape, method="structure"))
-    if surface.is_empty or not _is_in_degrees(surface):
+    if surface.is_empty or not is_in_degrees(surface):
         raise InvalidGeometryError
     return Border(surface, not is_valid)
 
@@ -45,7 +45,7 @@ def _extract_polygons(shape: base.BaseGeometry) -> base.BaseGeometry:
     return shapely.unary_union(parts or nested)
 
 
-def _is_in_degrees(shape: base.BaseGeometry) -> bool:
+def is_in_degrees(shape: base.BaseGeometry) -> bool:
     west, south, east, north = shape.bounds
     return bool(-180 <= west <= east <= 180 and -90 <= south <= north <= 90)
 

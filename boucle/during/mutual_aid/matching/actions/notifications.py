@@ -93,8 +93,8 @@ def remind_weekly_visit(match: Match) -> None:
     notify_match(match, Event.UPCOMING, to_helper=True, mark=str(match.need.next_weekly_visit.date()))
 
 
-def warn_former_requester(match: Match) -> None:
-    """Warn a requester that their former volunteer has been suspended. That volunteer knows their address."""
+def warn_requester(match: Match) -> None:
+    """Warn a requester, once, about a suspended volunteer who knows their address."""
     if match.notifications.filter(event=Event.PAUSED, is_for_helper=False, is_obsolete=False).exists():
         return
     notify_match(match, Event.PAUSED, to_helper=False, mark=clock.now().isoformat())

@@ -1,7 +1,6 @@
 """Let a requester or a volunteer report a problem with the other, and record the dispatcher's decision."""
 
 from django.db import transaction
-from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.during.mutual_aid.actions import flag_need_as_urgent, prefix_with_author_role
@@ -37,9 +36,8 @@ def report_suspicious_note(*, match: Match, text: str) -> None:
     The requester gets a warning instead of the message.
     """
     locked = _save_report(match, False, text, author=_("Volunteer’s message, not passed on"))
-    is_warning = Q(event=Event.PAUSED, is_for_helper=False, is_obsolete=False)
-    if locked.status in ACTIVE_STATUSES and not locked.notifications.filter(is_warning).exists():
-        notifications.notify_match(locked, Event.PAUSED, to_helper=False, mark=clock.now().isoformat())
+    if locked.status in ACTIVE_STATUSES:
+        notifications.warn_requester(locked)
 
 
 @transaction.atomic
