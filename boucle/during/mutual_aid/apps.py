@@ -70,7 +70,6 @@ def _build_need_kind() -> "registry.Kind":
     from boucle.during.mutual_aid.matching.actions import erasure
     from boucle.during.mutual_aid.models import Need
     from boucle.during.mutual_aid.needs import actions as needs_actions
-    from boucle.during.mutual_aid.needs import content
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.situations.enums import Phase
 
@@ -81,7 +80,7 @@ def _build_need_kind() -> "registry.Kind":
         label=_("need"),
         plural=_("needs"),
         model=Need,
-        content=content.serialize_need,
+        content=needs_actions.serialize_need,
         apply=needs_actions.save_need_content,
         before_erase=erasure.check_hold_and_end_matches,
         labels=exports.LABELS,
@@ -102,7 +101,6 @@ def _build_offer_kind() -> "registry.Kind":
     from boucle.during.mutual_aid.matching.actions import erasure
     from boucle.during.mutual_aid.models import Offer
     from boucle.during.mutual_aid.offers import actions as offers_actions
-    from boucle.during.mutual_aid.offers import content as offers_content
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.situations.enums import Phase
 
@@ -113,7 +111,7 @@ def _build_offer_kind() -> "registry.Kind":
         label=_("offer of help"),
         plural=_("offers of help"),
         model=Offer,
-        content=offers_content.serialize_offer,
+        content=offers_actions.serialize_offer,
         apply=offers_actions.save_offer_content,
         before_erase=erasure.check_hold_and_end_matches,
         labels=exports.LABELS,

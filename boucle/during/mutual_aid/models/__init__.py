@@ -11,8 +11,7 @@ from boucle.during.mutual_aid.models.calls import (
 from boucle.during.mutual_aid.models.circles import Circle, CircleNote, Member
 from boucle.during.mutual_aid.models.interest import Application, InterestCall
 from boucle.during.mutual_aid.models.needs import HelpRules, Match, Need, Note, Offer, SuspendedContact
-from boucle.during.mutual_aid.models.notifications import Notification
-from boucle.during.mutual_aid.models.replies import SmsReply
+from boucle.during.mutual_aid.models.notifications import Notification, SmsReply
 
 __all__ = [
     "Application",

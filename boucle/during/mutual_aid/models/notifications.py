@@ -1,4 +1,4 @@
-"""Notifications to requesters and volunteers."""
+"""Notifications to requesters and volunteers, and the SMS that they send back."""
 
 from django.conf import settings
 from django.db import models
@@ -71,3 +71,16 @@ class Notification(models.Model):
     def is_address_only(self) -> bool:
         """Return whether the recipient has no phone or email, so that staff must go to their home."""
         return not (self.contact.phone or self.contact.email)
+
+
+class SmsReply(models.Model):
+    """An SMS from a requester or a volunteer. Only dispatchers read it, and it is deleted with the sender's contact."""
+
+    need = models.ForeignKey(Need, models.CASCADE, related_name="sms_replies")
+    sender = models.ForeignKey(Contact, models.CASCADE, related_name="+")
+    is_of_helper = models.BooleanField()
+    text = models.TextField()
+    at = models.DateTimeField()
+
+    class Meta:
+        ordering = ["id"]

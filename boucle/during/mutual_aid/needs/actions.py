@@ -4,12 +4,13 @@ import re
 from collections.abc import Callable
 from contextlib import nullcontext
 from dataclasses import replace
-from datetime import date, time
+from datetime import date, datetime, time, timedelta
 from functools import partial
 from typing import Any
 from uuid import UUID
 
 from django.db import transaction
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.mutual_aid import events
@@ -19,7 +20,6 @@ from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.matching import identity
 from boucle.during.mutual_aid.matching.actions import notifications, workflow
 from boucle.during.mutual_aid.models import Need
-from boucle.during.mutual_aid.needs.content import NEED_FIELDS, compute_deadline
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
@@ -38,6 +38,10 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import find_group
 
+NEED_FIELDS = ("is_weekly", "moments")
+DEFAULT_DELAY = timedelta(days=1)
+DEFAULT_TIME = time(18)
+MIN_DELAY = timedelta(hours=1)
 MAX_TITLE_LENGTH = 120
 COMPARED_DIGITS = 6  # the length of the shortest national numbers
 Flag = Callable[..., None]  # marks `need` as urgent
@@ -191,7 +195,7 @@ def change_deadline(*, need: Need, day: date, time_of_day: time | None) -> None:
     need = lock_need(need)
     previous = need.next_due_at
     save_need_fields(
-        need, due_on=day, due_time=time_of_day, due_at=compute_deadline(day, time_of_day), next_visit_at=None
+        need, due_on=day, due_time=time_of_day, due_at=_compute_deadline(day, time_of_day), next_visit_at=None
     )
     workflow.update_match_after_revision(need=need, has_new_terms=need.next_due_at != previous)
 
@@ -291,6 +295,16 @@ def _find_duplicate_need(
     return needs.order_by("pk").first()
 
 
+def serialize_need(contribution: Contribution) -> dict[str, Any]:
+    need = contribution.need
+    return {
+        **{name: getattr(need, name) for name in NEED_FIELDS},
+        "cares": need.sensitivities,
+        "due_on": need.due_on.isoformat() if need.due_on else "",
+        "due_time": need.due_time.isoformat("minutes") if need.due_time else "",
+    }
+
+
 def save_need_content(contribution: Contribution, content: dict[str, Any]) -> None:
     need = lifecycle_queries.load_kind_row(contribution, Need)
     need.contribution = contribution
@@ -310,5 +324,22 @@ def save_need_content(contribution: Contribution, content: dict[str, Any]) -> No
         need.next_visit_at = None
     if need._state.adding or requested != (need.due_on, need.due_time):
         is_for_today = need.due_time is None and text_rules.is_for_today(text.fold(contribution.text))
-        need.due_at = compute_deadline(need.due_on or (clock.today() if is_for_today else None), need.due_time)
+        need.due_at = _compute_deadline(need.due_on or (clock.today() if is_for_today else None), need.due_time)
     core_actions.save(need)
+
+
+def _compute_deadline(day: date | None, time_of_day: time | None) -> datetime:
+    """Return a need's deadline from the day and time that the requester gave.
+
+    - No day and no time: 24 hours from now.
+    - Only a time: the next occurrence of that time.
+    - Only a day: 18:00 on that day, or later if needed to leave staff an hour, but never after 23:59.
+    """
+    if day is None:
+        if time_of_day is None:
+            return clock.now() + DEFAULT_DELAY
+        day = clock.today() + timedelta(days=time_of_day <= timezone.localtime(clock.now()).time())
+    deadline = timezone.make_aware(datetime.combine(day, time_of_day or DEFAULT_TIME))
+    if time_of_day is not None:
+        return deadline
+    return min(max(deadline, clock.now() + MIN_DELAY), deadline.replace(hour=23, minute=59))

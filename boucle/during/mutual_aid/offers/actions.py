@@ -13,7 +13,6 @@ from django.utils.translation import gettext as _
 
 from boucle.during.mutual_aid.matching.actions import notifications
 from boucle.during.mutual_aid.models import Offer
-from boucle.during.mutual_aid.offers.content import OFFER_FIELDS
 from boucle.during.mutual_aid.volunteers.actions import inherit_suspension
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -24,6 +23,7 @@ from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
+OFFER_FIELDS = ("moments", "means", "reach", "people", "languages")
 PAUSE_DURATION = timedelta(days=7)
 
 
@@ -74,6 +74,14 @@ def resume_offer(*, offer: Offer) -> str:
     offer.rests_until = None
     offer.save(update_fields=["is_enough", "rests_until"])
     return _("Welcome back: we may ask you to help again.")
+
+
+def serialize_offer(contribution: Contribution) -> dict[str, Any]:
+    offer = contribution.offer
+    return {
+        **{name: getattr(offer, name) for name in OFFER_FIELDS},
+        "themes": sorted(offer.themes.values_list("slug", flat=True)) if offer.pk else [],
+    }
 
 
 def save_offer_content(contribution: Contribution, content: dict[str, Any]) -> None:

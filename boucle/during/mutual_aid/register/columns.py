@@ -1,4 +1,4 @@
-"""Classify the columns of an imported list of people, from their headers and first cells."""
+"""Classify the columns of an imported list of people, from their headers and first cells, and read its titles."""
 
 import re
 from collections.abc import Callable, Container, Mapping, Sequence
@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy
 
 from boucle.commons.imports import columns as vocabulary
 from boucle.foundation import files
-from boucle.foundation.core import text
+from boucle.foundation.core import person_names, text
 
 THIRD_PARTY = re.compile(
     r"prevenir|urgence|referent|medecin|tut(eur|rice)|voisin|aidant|proche|confiance|\blien\b|infirmi"
@@ -49,6 +49,10 @@ ADDRESS_LINE = re.compile(r"\b(\d|suite|ligne|complement|rue|voie|lieu dit|hamea
 NOT_A_NAME = re.compile(r"civilite|titre|sexe|quartier|secteur|zone|tournee|langue|sante|etat|situation|statut|alerte")
 TITLE_COLUMN = re.compile(r"civilite|civ|titre|title|sexe?|genre|gender|geslacht|h f|m f|m mme")
 NUMBER_COLUMN = re.compile(r"((votre|son|leur) )?(numero|num|no|n)( d appel| a appeler| a joindre)?")
+SEXES = {
+    **dict.fromkeys(("h", "homme", "masculin", "male", "man"), "m"),
+    **dict.fromkeys(("f", "femme", "feminin", "female", "v", "vrouw"), "mme"),
+}
 ROLE_LABELS = {
     **dict.fromkeys(NAME_ROLES, gettext_lazy("the person’s name")),
     **dict.fromkeys(DETAIL_ROLES, gettext_lazy("their address")),
@@ -164,6 +168,18 @@ def guess_phone_columns(
         if is_free and is_own and 3 * sum(map(is_phone, cells)) > 2 * len(cells):
             guessed[column] = "phone"
     return guessed
+
+
+def parse_title(cell: str) -> str:
+    """Convert a cell that gives a title or a sex to “M.” or “Mme”. Return "" for any other cell."""
+    return {"m": "M.", "mme": "Mme"}.get((person_names.SEXES | SEXES).get(" ".join(text.tokenize(cell)), ""), "")
+
+
+def add_title(name: str, cell: str) -> str:
+    """Prefix a bare surname with the title (M., Mme) that `cell` gives, so that spouses can be told apart."""
+    spelt = person_names.Name(name)
+    lacks_title = name and spelt.is_bare_surname and not spelt.sexes
+    return f"{parse_title(cell)} {name}".strip() if lacks_title else name
 
 
 def _is_unknown_header(column: str) -> bool:

@@ -7,7 +7,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from boucle.during.mutual_aid.register import columns, names, remarks
+from boucle.during.mutual_aid.register import columns, remarks
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.core import person_names, phones
 from boucle.foundation.core.person_names import Name
@@ -58,7 +58,7 @@ def build_profile(person: ListedPerson, own_reader: reader.Reader) -> Profile:
     values = {}
     titles = Name(person.name).sexes
     for label, value in remarks.list_current_values(person.remarks):
-        if columns.TITLE_COLUMN.fullmatch(label) and (title := names.parse_title(value)):
+        if columns.TITLE_COLUMN.fullmatch(label) and (title := columns.parse_title(value)):
             titles |= Name(title).sexes
         elif not ROW_LABEL.fullmatch(label) and columns.classify_header(label) != "phone":
             values[label] = value

@@ -10,7 +10,7 @@ from typing import BinaryIO
 
 from django.utils.translation import gettext as _
 
-from boucle.during.mutual_aid.register import columns, labels, names
+from boucle.during.mutual_aid.register import columns, labels
 from boucle.foundation import files
 from boucle.foundation.core import clock, phones, text
 from boucle.foundation.core.columns import fit
@@ -368,7 +368,7 @@ def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country:
     name = " ".join(parts["first_name"] + parts["last_name"] + parts["full_name"])
     if not name and not {"full_name", "last_name"} & set(roles.values()):
         name = _guess_unlabelled_name(cells)
-    name = names.add_title(name, _find_title(cells))
+    name = columns.add_title(name, _find_title(cells))
     street = ", ".join(parts["street"])
     if re.match(r"\d", street):  # the street already starts with a house number, so this may be a row number
         numbers = [each for each in parts["number"] if not street.startswith(f"{each} ")]
