@@ -45,7 +45,9 @@ def _merge_holder(kept: Holder, other: Holder, user: User) -> None:
         record.contact, record.version = own, record.version + 1
         record.save(update_fields=["contact", "version"])
         contacts.index_phones([record])
-        _report([record], user, {"contact": []})
+        events.entries_changed.send(
+            type(record), entries=[record], verb=EntryVerb.CHANGED, user=user, changed={"contact": []}
+        )
     contacts.release([spare.pk])
     contacts.correct_contact(spare, ContactDetails(own.name, own.email, own.phone), user)
 
@@ -83,7 +85,3 @@ def keep_retired(*, entry_set: TownEntries, record: Record, user: User) -> None:
     locking.lock_for_edit(entry_set, user)
     revive_records([record])
     events.entries_changed.send(type(record), entries=[record], verb=EntryVerb.ADDED, user=user, changed={})
-
-
-def _report(records: list[Any], user: User | None, changed: dict[str, list[str]]) -> None:
-    events.entries_changed.send(type(records[0]), entries=records, verb=EntryVerb.CHANGED, user=user, changed=changed)

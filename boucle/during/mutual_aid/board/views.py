@@ -116,8 +116,8 @@ def create_need_for_caller(request: MemberRequest, slug: str) -> HttpResponseBas
     )
 
 
-def _get_need_and_user(request: HttpRequest, reference: str) -> tuple[Need, User]:
-    """Return the need and the user, and set the page context. Raise Http404 or PermissionDenied."""
+def _get_need(request: HttpRequest, reference: str) -> Need:
+    """Return the need, and set the page context. Raise Http404 or PermissionDenied."""
     need = Need.objects.select_related("contribution__territory", "contribution__theme").filter(
         contribution__reference=reference
     )
@@ -125,7 +125,7 @@ def _get_need_and_user(request: HttpRequest, reference: str) -> tuple[Need, User
     row = found.contribution
     current_user.check_room_right(request, row.territory_id, row.theme_id)
     layout.set_page_territory(request, row.territory)
-    return found, current_user.get_member(request)
+    return found
 
 
 @member_view("GET")
@@ -136,13 +136,12 @@ def need_detail(request: MemberRequest, reference: str) -> HttpResponseBase:
         current_user.check_room_right(request, erased.territory_id, erased.theme_id)
         messages.info(request, _("This request was deleted at its author’s request."))
         return redirect("mutual_aid:board", erased.territory.slug)
-    return render(
-        request, "mutual_aid/board/need.html", _build_need_context(request, *_get_need_and_user(request, reference))
-    )
+    return render(request, "mutual_aid/board/need.html", _build_need_context(request, _get_need(request, reference)))
 
 
-def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[str, object]:
+def _build_need_context(request: MemberRequest, need: Need) -> dict[str, object]:
     """Contact details are included, and logged, on request, in an emergency, or if a match is reported."""
+    user = request.user
     sensitivities = list_sensitivities(need)
     reference = need.contribution.reference
     ticked = [each.value for each in sensitivities] or ([] if need.are_sensitivities_unknown else [NOT_SENSITIVE])
@@ -234,22 +233,22 @@ def _set_helper_names(matches: list[Match], reader: User) -> None:
 @member_view("POST")
 def run_need_command(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Run a dispatcher's command on a need."""
-    need, user = _get_need_and_user(request, reference)
+    need = _get_need(request, reference)
     row = need.contribution
     data = forms.NeedCommandForm.parse(request)
-    accounts_rules.check_right(user, Right.DECIDE, territory_id=row.territory_id, theme_id=row.theme_id)
+    accounts_rules.check_right(request.user, Right.DECIDE, territory_id=row.territory_id, theme_id=row.theme_id)
     if data["do"] not in commands.COMMANDS:
         raise Http404
     seen = request.GET.get("seen", "")
     try:
-        commands.run_command(commands.Command(request, data, need, user), seen=seen)
+        commands.run_command(commands.Command(request, data, need, request.user), seen=seen)
     except ProposalFormError as error:
-        context = {**_build_need_context(request, need, user), "summary": data["summary"], "error": str(error)}
+        context = {**_build_need_context(request, need), "summary": data["summary"], "error": str(error)}
         return render(request, "mutual_aid/board/need.html", context, status=form_pages.STATUS_INVALID)
     except WithheldNoteError as error:
         messages.error(request, str(error))
         context = {
-            **_build_need_context(request, need, user),
+            **_build_need_context(request, need),
             "draft": data["text"],
             "view": "call",
             "current": {"call": True},

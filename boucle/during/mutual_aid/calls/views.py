@@ -26,7 +26,6 @@ from boucle.during.mutual_aid.register.parser import PHONE
 from boucle.during.mutual_aid.register.views import import_file, render_import_report
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, form_pages
@@ -96,11 +95,11 @@ def campaign_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     return render(request, "mutual_aid/calls/campaigns.html", context, status=form_pages.get_form_status(form))
 
 
-def _start_campaign(request: HttpRequest, territory: Territory, data: dict[str, Any]) -> HttpResponseBase:
+def _start_campaign(request: MemberRequest, territory: Territory, data: dict[str, Any]) -> HttpResponseBase:
     report = import_file(request, territory, data["list"]) if data["list"] else None
     campaign = actions.start_campaign(
         territory=territory,
-        user=current_user.get_member(request),
+        user=request.user,
         name=data["name"],
         script=data["script"] if "script" in request.POST else str(CampaignForm.base_fields["script"].initial),
         people=report["people"] if report else _select_register(territory),
@@ -122,17 +121,17 @@ def _select_missing(campaign: Campaign) -> QuerySet[RegisteredPerson]:
     return _select_register(campaign.territory).exclude(contact__in=campaign.callees.values("contact"))
 
 
-def _get_campaign_and_user(request: HttpRequest, number: int) -> tuple[Campaign, User]:
+def _get_campaign(request: HttpRequest, number: int) -> Campaign:
     campaign = get_object_or_404(Campaign.objects.select_related("territory"), pk=number)
     current_user.check_room_right(request, campaign.territory_id)
     layout.set_page_territory(request, campaign.territory)
-    return campaign, current_user.get_member(request)
+    return campaign
 
 
 @member_view("GET", "POST")
 def campaign_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     """List a campaign's callees, most worrying first. A POST adds any registered people who are not listed yet."""
-    campaign, user = _get_campaign_and_user(request, number)
+    campaign = _get_campaign(request, number)
     missing = _select_missing(campaign)
     if request.method == "POST":
         form_pages.run_with_message(
@@ -145,7 +144,7 @@ def campaign_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     callees = select_callees().filter(campaign=campaign).select_related("contact").prefetch_related("attempts")
     page = Paginator(callees, PAGE_SIZE).get_page(request.GET.get("page"))
     contacts = [read_case(callee).contact for callee in page]
-    register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=contacts)
+    register_actions.log_access(territory=campaign.territory, user=request.user, action=Access.VIEW, contacts=contacts)
     context = {
         "campaign": campaign,
         "counts": [(outcome.label, counts[outcome]) for outcome in Outcome if counts.get(outcome)],
@@ -161,10 +160,10 @@ def campaign_detail(request: MemberRequest, number: int) -> HttpResponseBase:
 @member_view("POST")
 def claim_next_call(request: MemberRequest, number: int) -> HttpResponseBase:
     """Claim the next callee who is due and redirect to their call page."""
-    campaign, user = _get_campaign_and_user(request, number)
+    campaign = _get_campaign(request, number)
     if campaign.open_situation and not campaign.ended_at:
         return redirect("crisis:next_call", campaign.situation_id, preserve_request=True)
-    callee = actions.claim_next_callee(campaign=campaign, user=user)
+    callee = actions.claim_next_callee(campaign=campaign, user=request.user)
     if callee is None:
         messages.success(request, _("No call is due right now. Check the list below for visits and later calls."))
         return redirect("mutual_aid:campaign", campaign.pk)
@@ -175,17 +174,19 @@ def claim_next_call(request: MemberRequest, number: int) -> HttpResponseBase:
 def call_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     """Show a callee and the script, and record the call's outcome."""
     callee = get_object_or_404(Callee.objects.select_related("campaign", "contact"), pk=number)
-    campaign, user = _get_campaign_and_user(request, callee.campaign_id)
+    campaign = _get_campaign(request, callee.campaign_id)
     if "claim" in request.POST:
         if callee.case:
             return redirect(_build_case_url(callee.case, campaign, "crisis:party_claim"), preserve_request=True)
-        claim_callee(callee=callee, user=user)
+        claim_callee(callee=callee, user=request.user)
         return redirect("mutual_aid:one_call", callee.pk)
     if (form := CallForm(request.POST)).is_valid():
-        return _record_call(request, callee, user, form.cleaned_data)
+        return _record_call(request, callee, form.cleaned_data)
     if callee.case:
         return redirect(_build_case_url(callee.case, campaign, "crisis:party"))
-    register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=[callee.contact])
+    register_actions.log_access(
+        territory=campaign.territory, user=request.user, action=Access.VIEW, contacts=[callee.contact]
+    )
     others = list(select_other_open_calls(callee).prefetch_related("attempts__user"))
     context = {
         "callee": callee,
@@ -204,14 +205,14 @@ def _build_case_url(case: Case, campaign: Campaign, route: str) -> str:
     return reverse(route, args=[(campaign.open_situation or case.situation).pk, case.root_id])
 
 
-def _record_call(request: HttpRequest, callee: Callee, user: User, data: dict[str, Any]) -> HttpResponseBase:
+def _record_call(request: MemberRequest, callee: Callee, data: dict[str, Any]) -> HttpResponseBase:
     choice = data["outcome"]
     saved = actions.record_call(
         callee=callee,
         outcome=Outcome.AGAIN if choice == "later" else Outcome(choice),
         heard=data["heard"],
         hours=RETRY_DELAY_HOURS.get(data["when"], 0),
-        user=user,
+        user=request.user,
         has_answered=choice == "later",
         knows_emergency=data["knows_emergency"],
         seen=request.POST.getlist("seen"),
@@ -234,8 +235,8 @@ def _record_call(request: HttpRequest, callee: Callee, user: User, data: dict[st
 @member_view("POST")
 def end_campaign(request: MemberRequest, number: int) -> HttpResponseBase:
     """End a call campaign."""
-    campaign, user = _get_campaign_and_user(request, number)
-    accounts_rules.check_right(user, Right.DECIDE, territory_id=campaign.territory_id, theme_id=None)
+    campaign = _get_campaign(request, number)
+    accounts_rules.check_right(request.user, Right.DECIDE, territory_id=campaign.territory_id, theme_id=None)
     success_message = _("The campaign has ended. The register is kept.")
     handed_to = request.POST.get("handed_to", "")
     form_pages.run_with_message(

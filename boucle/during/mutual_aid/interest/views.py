@@ -17,7 +17,6 @@ from boucle.during.mutual_aid.interest import actions
 from boucle.during.mutual_aid.models import InterestCall
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, form_pages, page_cache
@@ -169,7 +168,6 @@ def score_applications(request: MemberRequest, number: int) -> HttpResponseBase:
         else:
             messages.success(request, _("Your changes are saved."))
         return redirect(request.path)
-    assert isinstance(request.user, User)
     contacts = [each.contact for each in applications if each.contact is not None]
     lifecycle_actions.log_contact_access(contacts=contacts, reader=request.user)
     applications.sort(key=lambda each: -each.total)

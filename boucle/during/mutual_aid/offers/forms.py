@@ -51,7 +51,7 @@ class OfferFields(TimeSlotsForm):
             )
         return value
 
-    def get_offer_content(self) -> dict[str, Any]:
+    def content(self) -> dict[str, Any]:
         data = self.cleaned_data
         return {
             **{name: data[name] for name in ("text", "themes", "means", "people", "languages")},
@@ -76,7 +76,7 @@ class OfferForm(AddressChoiceForm, HelpForm, OfferFields, GuardedForm):
 
     def content(self) -> dict[str, Any]:
         return {
-            **self.get_offer_content(),
+            **super().content(),
             "title": _("Help in %(place)s") % {"place": self.place.name},
             "language": (get_language() or "fr")[:2],
             "territory": self.place.code,
@@ -85,5 +85,4 @@ class OfferForm(AddressChoiceForm, HelpForm, OfferFields, GuardedForm):
 
 
 class EditOfferForm(VersionedForm, OfferFields):
-    def content(self) -> dict[str, Any]:
-        return self.get_offer_content()
+    """Revise an offer; its place and contact details cannot change."""

@@ -25,9 +25,6 @@ class Command(BaseCommand):
         load.add_argument("files", nargs="+", type=Path, metavar="FILE")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        getattr(self, options["verb"])(options)
-
-    def load(self, options: dict[str, Any]) -> None:
         try:
             report = addresses_actions.load_addresses(
                 paths=options["files"], on_progress=self.print_progress, on_refresh=progress.print_to(self.stdout)
