@@ -1,12 +1,12 @@
 """Views of campaigns of welfare calls, and of the call to each person in a campaign (a callee)."""
 
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.contrib import messages
 from django.core.paginator import Paginator
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import formats
@@ -78,21 +78,28 @@ def campaign_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's call campaigns, and start one from the register or a file."""
     territory = get_board_territory(request, slug)
     name = _("Calls of %(day)s") % {"day": formats.date_format(clock.today(), "j F")}
-    form = CampaignForm(form_pages.get_post_data(request), request.FILES or None, initial={"name": name})
-    if saved := form_pages.run_form_action(form, lambda: _start_campaign(request, territory, form.cleaned_data)):
-        return saved.result
+    return form_pages.form_page(
+        request,
+        CampaignForm,
+        form_options={"initial": {"name": name}},
+        save=lambda data: _start_campaign(request, territory, data),
+        next_url=lambda response: cast(HttpResponse, response),
+        template="mutual_aid/calls/campaigns.html",
+        get_context=lambda: _describe_campaigns(territory),
+    )
+
+
+def _describe_campaigns(territory: Territory) -> dict[str, Any]:
     campaigns = [
         (campaign, actions.count_outcomes(campaign), not campaign.ended_at and _select_missing(campaign).count())
         for campaign in Campaign.objects.filter(territory=territory)[:50]
     ]
-    context = {
+    return {
         "place": territory,
-        "form": form,
         "campaigns": campaigns,
         "is_running": any(campaign.ended_at is None for campaign, _counts, _missing in campaigns),
         "registered": _select_register(territory).count(),
     }
-    return render(request, "mutual_aid/calls/campaigns.html", context, status=form_pages.get_form_status(form))
 
 
 def _start_campaign(request: MemberRequest, territory: Territory, data: dict[str, Any]) -> HttpResponseBase:

@@ -123,8 +123,7 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
         visitor=guard_rules.get_visitor(request),
     )
 
-    def send() -> None:
-        submitted = form.cleaned_data
+    def save(submitted: dict[str, Any]) -> None:
         actions.submit_application(
             call=call,
             organisation=submitted["organisation"],
@@ -135,12 +134,19 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
             form_key=submitted["key"],
         )
 
-    is_sent = form_pages.run_form_action(form, send)
+    template = "mutual_aid/interest/call.html"
     is_open = call.decided_at is None and call.closes_on >= clock.today()
-    context = {"call": call, "form": form, "is_open": is_open, "is_sent": is_sent, "place": call.territory}
-    context["must_prove"] = form.visitor.is_busy
-    status = 200 if is_sent else form_pages.get_form_status(form)
-    return page_cache.mark_private(layout.render_page(request, "mutual_aid/interest/call.html", context, status=status))
+    context = {"call": call, "is_open": is_open, "place": call.territory, "must_prove": form.visitor.is_busy}
+    response = form_pages.form_page(
+        request,
+        form,
+        save=save,
+        next_url=lambda _none: layout.render_page(request, template, {**context, "is_sent": True}),
+        template=template,
+        renderer=layout.render_page,
+        get_context=lambda: context,
+    )
+    return page_cache.mark_private(response)
 
 
 @member_view("GET", "POST")
