@@ -3,6 +3,7 @@
 import io
 
 import pytest
+from django.db import OperationalError, connection
 
 from boucle.before.dominos.engine import model, reading, reading_plan, run, tally
 from boucle.before.dominos.files import downloads
@@ -203,3 +204,20 @@ def test_a_failed_computation_is_reported(monkeypatch: pytest.MonkeyPatch) -> No
         schedule=row.schedule, user=dominos.manager(row.schedule.inventory), draws=row.draws, seed=row.seed
     )
     assert (again.pk, again.stage) == (row.pk, Stage.WAITING)
+
+
+def test_a_computation_ends_although_the_database_was_too_busy_to_note_its_progress() -> None:
+    row = request_computation(dominos.town())
+    refused = []
+
+    def refuse_progress(execute, sql, *rest):
+        if 'SET "steps_done"' in sql and '"stage"' not in sql:
+            refused.append(sql)
+            raise OperationalError("database is locked")
+        return execute(sql, *rest)
+
+    with connection.execute_wrapper(refuse_progress):
+        runs_actions.run_computation(row.pk)
+    row.refresh_from_db()
+    assert refused
+    assert row.stage == Stage.DONE

@@ -4,9 +4,10 @@ The engine is imported only when there is something to compute.
 """
 
 import logging
+from contextlib import suppress
 from datetime import timedelta
 
-from django.db import transaction
+from django.db import OperationalError, transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
@@ -80,14 +81,18 @@ def run_computation(pk: int) -> None:
     from boucle.before.dominos.runs import results
 
     try:
-        result = results.compute_results(
-            computation, lambda number: Computed.objects.filter(pk=pk).update(steps_done=number)
-        )
+        result = results.compute_results(computation, lambda number: _save_progress(pk, number))
     except Exception:  # the page shows the failure, and the user can retry
         logger.warning("dominos failed", exc_info=True)
         Computed.objects.filter(pk=pk).update(stage=Stage.FAILED)
         return
     _save_results(computation, result)
+
+
+def _save_progress(pk: int, steps_done: int) -> None:
+    # A busy database costs a step of the progress bar, not the result.
+    with suppress(OperationalError), transaction.atomic():
+        Computed.objects.filter(pk=pk).update(steps_done=steps_done)
 
 
 @transaction.atomic
