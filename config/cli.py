@@ -8,6 +8,7 @@ import sys
 from difflib import get_close_matches
 from importlib import metadata
 from io import TextIOWrapper
+from tempfile import TemporaryDirectory
 from typing import Any
 
 import django
@@ -27,6 +28,7 @@ from config.environment import ROOT, InvalidNumberError, get_language
 
 GC_THRESHOLD = 20_000  # allocations between collections; migrations and imports create many short-lived objects
 TRACEBACK_FLAG = "--traceback"  # makes Django re-raise CommandError instead of printing it with its class name
+HELP_FLAGS = frozenset({"--help", "-h"})
 
 
 class BoucleUtility(ManagementUtility):
@@ -95,7 +97,15 @@ def run_command(arguments: list[str]) -> None:
         return
     name, *rest = arguments
     is_command = not name.startswith("-") and name != "help"
-    BoucleUtility(["boucle", name, *([TRACEBACK_FLAG] if is_command else []), *rest]).execute()
+    utility = BoucleUtility(["boucle", name, *([TRACEBACK_FLAG] if is_command else []), *rest])
+    if settings.configured or (name != "help" and HELP_FLAGS.isdisjoint(rest)):
+        utility.execute()
+        return
+    # Loading the settings creates the data folder and its key. Reading a command's help must leave nothing behind.
+    with TemporaryDirectory() as folder:
+        os.environ["BOUCLE_DATA"] = folder
+        os.environ.pop("DATABASE_URL", None)
+        utility.execute()
 
 
 def _is_unexpected(error: Exception) -> bool:

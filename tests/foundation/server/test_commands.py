@@ -24,6 +24,12 @@ def test_help_lists_our_commands_with_what_they_do(tmp_path: Path) -> None:
     assert "collectstatic" not in output and "collectstatic" in run(tmp_path, "help", "--commands").stdout
 
 
+@pytest.mark.parametrize("entered", [("start", "--help"), ("help", "start")])
+def test_the_help_of_a_command_creates_no_data_folder(tmp_path: Path, entered: tuple[str, ...]) -> None:
+    assert "--port" in run(tmp_path / "data", *entered).stdout
+    assert not list(tmp_path.iterdir())
+
+
 def test_a_command_before_the_tables_exist_says_what_to_do(tmp_path: Path) -> None:
     done = run(tmp_path, "territories", "open", "19272")
     assert done.returncode == 1
