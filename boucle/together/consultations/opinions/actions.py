@@ -4,6 +4,7 @@ import uuid
 
 from django.db import transaction
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -23,6 +24,7 @@ from boucle.together.consultations.models.group_names import MAX_NAME_LENGTH, MA
 from boucle.together.consultations.setup.actions import create_item, lock_consultation
 
 MAX_STATEMENT_LENGTH = 120
+LENGTH_ERROR = gettext_lazy("Express one idea in one sentence of up to 120 characters.")
 ITEM_TYPE_BY_METHOD = {
     Method.OPINIONS: ItemType.STATEMENT,
     Method.BUDGET: ItemType.OPTION,
@@ -43,7 +45,7 @@ def submit_statement(
         raise NotAllowedError(_("This consultation is not accepting new statements."))
     line = core_text.clean_line(text)
     if not line or len(line) > MAX_STATEMENT_LENGTH:
-        raise NotAllowedError(_("Express one idea in one sentence of up to 120 characters."))
+        raise NotAllowedError(str(LENGTH_ERROR))
     content = {"title": line, "text": "", "consultation": consultation.contribution.reference}
     return lifecycle_actions.propose(
         kind="statement",

@@ -1,16 +1,33 @@
-"""Form to name an opinion group."""
+"""Forms to propose a statement and to name an opinion group."""
 
 from typing import Any
 
 from django import forms
 from django.core import signing
 from django.core.exceptions import ValidationError
+from django.utils.text import format_lazy
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
+from boucle.foundation.core.form_keys import FormKeyField
 from boucle.together.consultations.engine.group_matching import Profile
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.models.group_names import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH
+from boucle.together.consultations.opinions.actions import LENGTH_ERROR, MAX_STATEMENT_LENGTH
+
+
+class StatementForm(forms.Form):
+    """The action checks the length, so that a phone never cuts a sentence as it is typed."""
+
+    key = FormKeyField()
+    text = forms.CharField(
+        label=gettext_lazy("Your statement"),
+        help_text=format_lazy(
+            gettext_lazy("{limit} characters at most. No personal names."), limit=MAX_STATEMENT_LENGTH
+        ),
+        error_messages={"required": LENGTH_ERROR},
+        widget=forms.Textarea({"rows": 3}),
+    )
 
 
 class GroupNameForm(forms.Form):

@@ -38,23 +38,32 @@ def card_detail(request: MemberRequest, reference: str, number: int) -> HttpResp
     card = board.cards.get(number)
     if card is None:
         raise Http404
-    form = _build_sheet_form(request, board, card, user) if card.step.type == StepType.MODELS else None
-    if form is not None and form_pages.run_form_action(form, lambda: _save_sheet(form, card, user)):
-        messages.success(request, _("Your changes are saved."))
-        return redirect(access.build_dashboard_url(workshop, card.step.number))
-    context = steps_context.build_step_context(board, card.step) | {
+    template = "workshops/cards/detail.html"
+    if card.step.type != StepType.MODELS:
+        return render(request, template, _build_card_context(board, card))
+    form = _build_sheet_form(request, board, card, user)
+    return form_pages.form_page(
+        request,
+        form,
+        save=lambda data: _save_sheet(form, card, user),
+        success=_("Your changes are saved."),
+        next_url=access.build_dashboard_url(workshop, card.step.number),
+        template=template,
+        get_context=lambda: _build_card_context(board, card),
+    )
+
+
+def _build_card_context(board: Board, card: Card) -> dict[str, Any]:
+    workshop = board.workshop
+    return steps_context.build_step_context(board, card.step) | {
         "card": card,
-        "form": form,
-        "commands": reverse("workshops:lead", args=[reference]),
+        "commands": reverse("workshops:lead", args=[workshop.contribution.reference]),
         "lineage": board.list_lineage(card)[:-1],
         "photos": [photo for photo in board.photos if photo.card_id == card.pk],
         "conversion_targets": conversion.list_targets(),
         "became": card.became.exclude(kind="note"),
         "plan_changes": [change for change in lineage_queries.list_plan_changes(workshop) if change.card == card],
     }
-    return render(
-        request, "workshops/cards/detail.html", context, status=form_pages.get_form_status(form) if form else 200
-    )
 
 
 def _build_sheet_form(request: HttpRequest, board: Board, card: Card, user: User) -> forms.ModelSheetForm:

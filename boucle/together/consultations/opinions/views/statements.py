@@ -2,23 +2,24 @@
 
 from typing import Any
 
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.foundation.core import form_keys, page_cache
+from boucle.foundation.core import form_pages, page_cache
+from boucle.foundation.core.errors import ThrottledError
 from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import actions as consultations_actions
 from boucle.together.consultations import queries
 from boucle.together.consultations.ballots.views import base
 from boucle.together.consultations.models import Participant, Statement
 from boucle.together.consultations.opinions import actions
-from boucle.together.consultations.opinions.actions import MAX_STATEMENT_LENGTH
+from boucle.together.consultations.opinions.forms import StatementForm
 from boucle.together.consultations.views import layout
 
 
@@ -28,31 +29,27 @@ from boucle.together.consultations.views import layout
 def submit_statement(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Submit a statement. After moderation it is put to all participants."""
     consultation = layout.set_page_context(request, participant.consultation)
-    text = request.POST.get("text", "")
-    context: dict[str, Any] = {
-        "row": consultation,
-        "code": code,
-        "submitted_text": text[:600],
-        "max_length": MAX_STATEMENT_LENGTH,
-    }
-    context["key"] = form_keys.parse(request.POST.get("key"))
-    template = "consultations/participate/submit_statement.html"
-    if request.method != "POST":
-        return render(request, template, context)
-    if not consultations_actions.consume_statement_quota(request):
-        message = _("Too many statements have come from your network this hour. Try again in an hour.")
-        return render(request, template, context | {"error_message": message}, status=429)
-    try:
-        submission = actions.submit_statement(
-            consultation=consultation, text=text, form_key=form_keys.read(request.POST, "key")
-        )
-    except NotAllowedError as error:
-        return render(request, template, context | {"error_message": str(error)}, status=422)
-    context["text"] = submission.contribution.title
-    context["follow_url"] = (
-        reverse("consultations:follow_statement", args=[submission.secret]) if submission.secret else ""
+    context = {"row": consultation, "code": code}
+
+    def save(data: dict[str, Any]) -> ProposalResult:
+        if not consultations_actions.consume_statement_quota(request):
+            raise ThrottledError(_("Too many statements have come from your network this hour. Try again in an hour."))
+        return actions.submit_statement(consultation=consultation, text=data["text"], form_key=data["key"])
+
+    def render_receipt(submission: ProposalResult) -> HttpResponse:
+        follow_url = reverse("consultations:follow_statement", args=[submission.secret]) if submission.secret else ""
+        receipt = {"text": submission.contribution.title, "follow_url": follow_url}
+        return render(request, "consultations/participate/statement_submitted.html", context | receipt)
+
+    return form_pages.form_page(
+        request,
+        StatementForm,
+        save=save,
+        next_url=render_receipt,
+        error_field="text",
+        template="consultations/participate/submit_statement.html",
+        get_context=lambda: context,
     )
-    return render(request, "consultations/participate/statement_submitted.html", context)
 
 
 @never_cache
