@@ -4,6 +4,8 @@ import pytest
 from django.urls import reverse
 from playwright.sync_api import expect
 
+from boucle.during.cases.actions import reports
+from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.signals.actions import ingest
@@ -57,3 +59,16 @@ def test_other_peoples_roles_are_chosen_from_a_menu(page, crew):
     page.get_by_role("link", name="Logistique", exact=True).click()
     expect(page.locator(".chips [aria-current]")).to_have_text("Logistique")
     expect(page.get_by_text("Action Information")).to_have_count(0)
+
+
+def test_a_state_and_the_age_of_its_news_are_not_squeezed_by_long_notes(page, crew):
+    note = "A coupé le courant, n’ose plus descendre l’escalier, entend mal, laisser sonner"
+    case = town.find(crew, "Aimé")
+    report = reports.Report(source=StatusSource.SIGNAL, status="transport", seen_at=case.status_at, note=note)
+    reports.record(case=case, report=report)
+    Case.objects.filter(pk=town.find(crew, "Félix").pk).update(status="left", place="chez sa fille, à Caluire-et-Cuire")
+    page.goto(reverse("crisis:people", args=[crew.room.pk]))
+    row = page.get_by_role("row").filter(has_text="Aimé")
+    expect(row).to_contain_text("A coupé le courant")
+    assert row.bounding_box()["height"] < 80  # three lines
+    assert len({badge.bounding_box()["height"] for badge in page.locator("td:nth-child(2) .badge").all()}) == 1
