@@ -288,3 +288,12 @@ def test_a_stranger_is_refused_with_a_message(browser: Browser, live_server: Liv
         page.fill("input[name=password]", accounts.PASSWORD)
         page.locator("main form").first.get_by_role("button").first.click()
         expect(page.locator("main")).to_contain_text("votre compte n’a pas encore de périmètre")
+
+
+@pytest.mark.parametrize("screen", [{"width": 375, "height": 500}, {"width": 1280, "height": 400}])
+def test_publish_is_on_the_first_screen_of_a_long_listing(page: Page, scene: Scene, screen) -> None:
+    sign_in_and_open_queue(page, scene.one)
+    page.set_viewport_size(screen)
+    page.goto(f"/moderation/{scene.rows[0].reference}/")
+    expect(page.get_by_role("heading", name="Votre décision")).not_to_be_in_viewport()
+    expect(page.get_by_role("button", name="Publier")).to_be_in_viewport(ratio=1)

@@ -6,6 +6,7 @@ from uuid import uuid4
 import pytest
 from django.http import QueryDict
 from django.urls import reverse
+from lxml import html
 
 from boucle.commons.moderation.actions import review
 from boucle.commons.search.lists import parser
@@ -64,10 +65,10 @@ def test_a_referent_gets_two_weeks_to_confirm_it_when_its_author_has_no_email(li
     assert email.user == referent and item in str(vars(email))
 
 
-def test_its_page_for_referents_opens_with_the_way_to_decide(listing, client):
+def test_its_page_for_referents_keeps_the_way_to_decide_on_screen(listing, client):
     client.force_login(accounts.referent(listing.territory, listing.theme))
     page = client.get(reverse("moderation:item", args=[listing.reference])).text
-    assert page.index('class="button" href="#decision"') < page.index('id="titre"')
+    assert html.fromstring(page).xpath("//*[@class='action-bar']/a/@href") == ["#decision"]
 
 
 @pytest.mark.parametrize(("typed", "is_found"), [("SAINT JEAN", True), ("Le Bourg", False), ("Ailleurs", False)])
