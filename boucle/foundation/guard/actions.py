@@ -8,6 +8,14 @@ from boucle.foundation.guard import rules
 HOUR_SECONDS = 60 * 60
 
 
+def count_visitor(request: HttpRequest) -> rules.Visitor:
+    """Return the visitor of a guarded form as they stood before this request, which counts if it is a POST."""
+    visitor = rules.get_visitor(request)
+    if request.method == "POST":
+        record_submission(network=visitor.network)
+    return visitor
+
+
 def record_submission(*, network: str, scope: str = "sent") -> int:
     """Add one to the network's counter called `scope`, and return its count for this hour."""
     key = rules.build_throttle_key(network, scope)

@@ -8,15 +8,13 @@ from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
-from boucle.foundation.accounts import rules as accounts_rules
+from boucle.before.town.views import get_town
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, downloads, form_pages
-from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.personal_data import exports, queries, registry
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.personal_data.enums import Operation
 from boucle.foundation.personal_data.models import Access, PendingErasure
-from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
@@ -30,7 +28,7 @@ PAGE_SIZE = 10
 @member_view("GET", "POST")
 def person_data(request: MemberRequest, slug: str) -> HttpResponse:
     """Find a person in the territory's records, then export or erase the chosen ones."""
-    territory = _get_territory(request, slug)
+    territory = get_town(request, slug)
     form = PersonForm(form_pages.get_post_data(request), territory=territory)
     context: dict[str, Any] = {"form": form, "place": territory}
     if not form.is_valid():
@@ -57,7 +55,7 @@ def person_data(request: MemberRequest, slug: str) -> HttpResponse:
 @member_view("GET")
 def processing_record(request: MemberRequest, slug: str) -> HttpResponse:
     """Show the record of processing activities (GDPR article 30), ready to print."""
-    place = _get_territory(request, slug)
+    place = get_town(request, slug)
     context = {
         "place": place,
         "today": clock.today(),
@@ -65,13 +63,6 @@ def processing_record(request: MemberRequest, slug: str) -> HttpResponse:
         **profiles.get_legal_notice(place),
     }
     return render(request, "site/data_rights/record.html", context)
-
-
-def _get_territory(request: MemberRequest, slug: str) -> Territory:
-    territory = or_404(territories_queries.find_by_slug(slug))
-    accounts_rules.check_coordinate(request.user, territory.pk)
-    layout.set_page_territory(request, territory)
-    return territory
 
 
 def _build_history(request: MemberRequest, territory: Territory) -> dict[str, Any]:

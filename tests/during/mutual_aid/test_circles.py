@@ -10,6 +10,7 @@ from boucle.during.mutual_aid.matching.actions import periodic
 from boucle.during.mutual_aid.models import Circle, CircleNote, Member, Need
 from boucle.during.mutual_aid.queries import screening
 from boucle.foundation.core import clock
+from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.during.mutual_aid.circles_helpers import fill
@@ -128,3 +129,10 @@ def test_a_note_is_carried_into_the_request_form(place: Territory) -> None:
     assert 'name="draft" value="Je pars en vacances en août"' in mutual_aid_factories.read(odile, address)
     page = mutual_aid_factories.read(odile, f"/t/{place.slug}/neighbours/ask/", draft="Qui a une échelle ?")
     assert "Qui a une échelle ?</textarea>" in page and not Need.objects.exists()
+
+
+def test_a_network_that_opens_too_many_circles_is_throttled(place: Territory, monkeypatch) -> None:
+    monkeypatch.setattr(guard_rules, "BLOCK_THRESHOLD", 1)
+    url = f"/t/{place.slug}/neighbours/circle/"
+    fill(Client(), url, name="12 rue du Lavoir", nickname="Sami")
+    assert Client().post(url, {"name": "La place", "nickname": "Odile"}).status_code == 429

@@ -15,10 +15,10 @@ from boucle.foundation.accounts.rules import check_coordinate
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.actors.queries.requests import build_agreement_path
 from boucle.foundation.core import page_cache
-from boucle.foundation.core.form_pages import form_page
+from boucle.foundation.core.form_pages import form_page, get_post_data
+from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle.actions.contact import log_contact_access
 from boucle.foundation.situations.views import layout
-from boucle.together.directory.views.base import record_submission
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -27,7 +27,7 @@ def take_up(request: HttpRequest, reference: str) -> HttpResponse:
     article = views.get_readable_article(request, reference)
     if not article.can_be_taken_up:
         raise Http404
-    visitor, posted = record_submission(request)
+    visitor = guard_actions.count_visitor(request)
     template = "library/sessions/take_up.html"
 
     def save(data: dict[str, Any]) -> None:
@@ -35,7 +35,7 @@ def take_up(request: HttpRequest, reference: str) -> HttpResponse:
 
     response = form_page(
         request,
-        forms.EnquiryForm(posted, visitor=visitor),
+        forms.EnquiryForm(get_post_data(request), visitor=visitor),
         save=save,
         next_url=lambda _saved: layout.render_page(request, template, {"row": article.contribution}),
         template=template,

@@ -24,7 +24,6 @@ from boucle.foundation.accounts.views.current_user import MemberRequest, member_
 from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.guard import actions as guard_actions
-from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
@@ -121,12 +120,10 @@ def create_challenge(request: HttpRequest, slug: str, code: str) -> HttpResponse
     service = or_404(inventory_queries.find_service(inventory, code, is_whole=False))
     service.inventory = inventory
     row, figure = _get_figure_or_404(request, service)
-    visitor = guard_rules.get_visitor(request)
+    visitor = guard_actions.count_visitor(request)
     form = ChallengeForm(form_pages.get_post_data(request), figure=figure, visitor=visitor)
     shown = next(each for each in queries.list_figures(row, row.provenances.order_by("pk")) if each.figure == figure)
     context = {"inventory": inventory, "service": service, "row": row, "form": form, "sourced": shown}
-    if request.method == "POST":
-        guard_actions.record_submission(network=visitor.network)
 
     def submit(data: dict[str, Any]) -> dict[str, Any]:
         content = {name: data[name] for name in ("text", "value", "source")}

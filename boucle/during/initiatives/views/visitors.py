@@ -16,7 +16,6 @@ from boucle.during.initiatives.queries import fiche
 from boucle.during.initiatives.views.fiche import set_page_context
 from boucle.foundation.core import form_pages, text
 from boucle.foundation.guard import actions as guard_actions
-from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle.models import Contribution
@@ -36,7 +35,7 @@ def _process_visitor_form(
 ) -> HttpResponse:
     """Show or process a visitor's form. `send` saves a valid form; `labels` holds the heading, lede and button text."""
     set_page_context(request, contribution)
-    visitor = guard_rules.get_visitor(request)
+    visitor = guard_actions.count_visitor(request)
     context: dict[str, Any] = {
         **labels,
         "row": contribution,
@@ -45,8 +44,6 @@ def _process_visitor_form(
         "must_prove": visitor.is_busy and form_class.needs_proof,
     }
     form = form_class(form_pages.get_post_data(request), visitor=visitor, initial=initial)
-    if form.is_bound:
-        guard_actions.record_submission(network=visitor.network)
     if isinstance(form, visitors.ClaimForm):
         form.phone_country = contribution.territory.country
 

@@ -23,7 +23,7 @@ from boucle.foundation.core.forms import ButtonForm, CommandForm
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
-from boucle.foundation.guard import rules as guard_rules
+from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.situations.views import layout
 
@@ -95,7 +95,7 @@ def _join_page(
     save: Callable[[dict[str, Any]], tuple[Circle, str]],
     **context: Any,
 ) -> HttpResponseBase:
-    visitor = guard_rules.get_visitor(request)
+    visitor = guard_actions.count_visitor(request)
     response = form_pages.form_page(
         request,
         form_class,

@@ -30,7 +30,7 @@ from boucle.foundation.core.fields import (
     textarea,
 )
 from boucle.foundation.core.params import parse_int
-from boucle.foundation.guard import rules as guard_rules
+from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -120,7 +120,7 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
         form_pages.get_post_data(request),
         criteria=call.criteria,
         country=call.territory.country,
-        visitor=guard_rules.get_visitor(request),
+        visitor=guard_actions.count_visitor(request),
     )
 
     def save(submitted: dict[str, Any]) -> None:

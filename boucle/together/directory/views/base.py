@@ -1,14 +1,11 @@
 """Lookups and checks shared by directory views."""
 
-from django.http import Http404, HttpRequest, QueryDict
+from django.http import Http404, HttpRequest
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.actors.queries import lookups
-from boucle.foundation.core import form_pages
-from boucle.foundation.guard import actions as guard_actions
-from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.models import Contribution
@@ -25,14 +22,6 @@ def get_visible_actor(request: HttpRequest, reference: str) -> Actor:
         raise Http404
     layout.set_page_territory(request, lookups.find_home_territory(actor.contribution))
     return actor
-
-
-def record_submission(request: HttpRequest) -> tuple[guard_rules.Visitor, QueryDict | None]:
-    """Count a POST towards the rate limit of the visitor's network. Return the visitor and the form data."""
-    visitor = guard_rules.get_visitor(request)
-    if request.method == "POST":
-        guard_actions.record_submission(network=visitor.network)
-    return visitor, form_pages.get_post_data(request)
 
 
 def find_subject(request: HttpRequest) -> Contribution | None:

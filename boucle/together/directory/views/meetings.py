@@ -13,6 +13,7 @@ from boucle.foundation.actors.models import Actor
 from boucle.foundation.actors.queries import lookups, suggestions
 from boucle.foundation.core import form_pages, text
 from boucle.foundation.documents.responses import send_document
+from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
@@ -42,10 +43,10 @@ def request_meeting(
     request: HttpRequest, actor: Actor, other: Actor, by: rules.Principal, secret: str
 ) -> HttpResponseBase:
     """Send a meeting request to another actor. Their email stays hidden until they accept."""
-    visitor, form_data = base.record_submission(request)
+    visitor = guard_actions.count_visitor(request)
     about = base.find_subject(request)
     opening = _("Hello, I would like to follow up on “%(title)s”.") % {"title": about.title} if about else ""
-    form = MeetingRequestForm(form_data, visitor=visitor, initial={"words": opening})
+    form = MeetingRequestForm(form_pages.get_post_data(request), visitor=visitor, initial={"words": opening})
 
     def send(data: dict[str, Any]) -> None:
         meetings.request_meeting(

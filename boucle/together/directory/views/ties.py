@@ -9,11 +9,11 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from boucle.foundation.actors.actions import ties
 from boucle.foundation.actors.models import Actor, Tie
 from boucle.foundation.core import form_pages, text
+from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.situations.views import layout
 from boucle.together.directory import queries
 from boucle.together.directory.forms import TieRequestForm
-from boucle.together.directory.views import base
 from boucle.together.directory.views.decorators import with_other_actor
 from boucle.together.directory.views.private import with_private_actor
 
@@ -37,8 +37,8 @@ def search_partners(request: HttpRequest, actor: Actor, by: rules.Principal, sec
 @with_other_actor
 def request_tie(request: HttpRequest, actor: Actor, other: Actor, by: rules.Principal, secret: str) -> HttpResponseBase:
     """Ask another actor to confirm a working relationship."""
-    visitor, form_data = base.record_submission(request)
-    form = TieRequestForm(form_data, visitor=visitor)
+    visitor = guard_actions.count_visitor(request)
+    form = TieRequestForm(form_pages.get_post_data(request), visitor=visitor)
     return form_pages.form_page(
         request,
         form,

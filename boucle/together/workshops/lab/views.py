@@ -20,7 +20,6 @@ from boucle.foundation.core.forms import CommandForm
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.guard import actions as guard_actions
-from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.situations.views import layout
 from boucle.together.consultations.views.facilitate.layout import get_coordinated_territory
@@ -45,10 +44,8 @@ def join_lab(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Ask to join a standing panel. The response is the same for an address that is already on it."""
     lab = _get_public_lab(request, slug)
     back = reverse("workshops:lab", args=[slug])
-    form = forms.JoinForm(get_post_data(request), lab=lab, visitor=guard_rules.get_visitor(request))
-    if form.is_bound:
-        guard_actions.record_submission(network=form.visitor.network)
-    elif not lab.is_recruiting:
+    form = forms.JoinForm(get_post_data(request), lab=lab, visitor=guard_actions.count_visitor(request))
+    if not form.is_bound and not lab.is_recruiting:
         return redirect(back)
     return form_page(
         request,
