@@ -8,7 +8,7 @@ import pytest
 ROOT = Path(__file__).resolve().parents[2] / "boucle"
 OTHER_WAYS = {
     "FormKeyField": r"key = forms\.UUIDField",
-    "form_keys.find_replay": r"objects\.filter\(form_key=(form_key|key|draft)",
+    "form_keys.find_replay": r"objects\.filter\(form_key=(form_key|key|draft)|\.filter\(uid=draft\.uid",
     "access_log.record": r"(Access|ContactReading)\.objects\.\w*create\(",
     "access_log": r"(Access|ContactReading)\.objects\.filter\(.*\bat__gte?=",
     "stored_labels": r"(model|row|rows|each)\._meta\.label\b|apps\.get_model(\(label|,)",

@@ -66,13 +66,16 @@ def derive(key: UUID, *content: object) -> UUID:
     return uuid5(key, " ".join(map(str, content)))
 
 
-def find_replay(model: type[Row], key: UUID | None, **scope: Any) -> Row | None:
-    """Return the row that an earlier sending of the form saved, if it matches the lookups of `scope`."""
+def find_replay(model: type[Row], key: UUID | None, column: str = "form_key", **scope: Any) -> Row | None:
+    """Return the row that an earlier sending of the form saved, if it matches the lookups of `scope`.
+
+    `column` holds the key: it is `uid` where the key also serves as the row's identifier.
+    """
     if key is None:
         return None
     if scope:
-        return model._default_manager.filter(form_key=key, **scope).first()
-    return fast_select.get_by_unique_field(model, "form_key", key)
+        return model._default_manager.filter(**{column: key}, **scope).first()
+    return fast_select.get_by_unique_field(model, column, key)
 
 
 def _list_content(data: Mapping[str, Any]) -> list[tuple[str, str, int]]:

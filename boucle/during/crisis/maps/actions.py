@@ -22,7 +22,7 @@ from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.models import Callee, Campaign
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, form_keys
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.actions import invalidate_pages
@@ -42,7 +42,7 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
         raise NotAllowedError(_("This situation is closed."))
     new = build_zone(room, draft)
     same = room.zones.filter(ended_at=None, kind=draft.kind, is_drawn=False, service=draft.service)
-    zone = room.zones.filter(uid=draft.uid).first() or next(
+    zone = form_keys.find_replay(Zone, draft.uid, "uid", room=room) or next(
         (each for each in same if not draft.is_drawn and each.list_stretches() == new.list_stretches()), None
     )
     if zone is None:

@@ -36,7 +36,7 @@ from boucle.during.crisis.signals.actions import verification
 from boucle.during.crisis.teams.actions import evidence
 from boucle.during.crisis.teams.engine import Act
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import clock, form_keys, ids
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
@@ -92,9 +92,8 @@ def create_alert(
     """
     rules.check_operate(room, user)
     locked = actions.lock_room(room)
-    existing = PublicAlert.objects.filter(uid=draft.uid, room=locked).first()
-    if existing is not None:
-        return existing
+    if replay := form_keys.find_replay(PublicAlert, draft.uid, "uid", room=locked):
+        return replay
     _check_situation_allows_alert(locked, follows)
     if follows is not None:
         _check_is_latest(follows)

@@ -55,7 +55,7 @@ def ask(*, room: Room, user: User, draft: RequestDraft) -> Asked:
     fields: dict[str, Any] = {"uid": uid, "is_exercise": is_played, "created_at": clock.now()}
     received = ResourceRequest(**fields, is_incoming=True, territory=lender, partner=borrower)
     steps.lock_rooms([room, steps.find_room(received)])
-    if replay := queries.select_sides(received).filter(is_incoming=True).first():
+    if replay := form_keys.find_replay(ResourceRequest, uid, "uid", neighbour=None, is_incoming=True):
         return _notify_lender(replay, room, user)
     if actions.lock_room(room).situation.is_closed:
         raise NotAllowedError(_("This situation is closed."))

@@ -57,11 +57,10 @@ def create_request(
         raise NotAllowedError(_("This situation is closed."))
     fields = {"room": room, "is_incoming": False, "is_exercise": is_exercise(room), "created_at": clock.now()}
     uid = form_keys.derive(form_key, room.pk)
-    request, is_new = neighbour.requests.get_or_create(
-        uid=uid, defaults={**fields, "name": name, "territory": neighbour.territory}
-    )
-    if is_new:
-        steps.add_own_step(request, Kind.ASKED, user, quantity=quantity, note=note)
+    if form_keys.find_replay(ResourceRequest, uid, "uid", neighbour=neighbour):
+        return
+    request = neighbour.requests.create(uid=uid, name=name, territory=neighbour.territory, **fields)
+    steps.add_own_step(request, Kind.ASKED, user, quantity=quantity, note=note)
 
 
 def take_step(

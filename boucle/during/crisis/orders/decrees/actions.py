@@ -44,7 +44,7 @@ def issue_decree(*, room: Room, user: User, role: str, draft: DecreeDraft) -> De
     rules.check_publish(room, user)
     room = actions.lock_room(room)
     uid = form_keys.derive(draft.form_key, room.pk)
-    if existing := room.orders.filter(uid=uid).first():
+    if existing := form_keys.find_replay(Decree, uid, "uid", room=room):
         return existing
     if draft.repeals is not None and draft.repeals.repealed_by.exists():
         raise NotAllowedError(_("This order has already been lifted."))
