@@ -128,9 +128,11 @@ class LogImporter(Importer[entries.EntryDraft]):
         draft = self._build_draft(row, settles) if settles else row.record
         # The importing user becomes the entry's author, so the original author's name is appended to the role.
         role = fit(LogEntry, "role", text.clean_line(", ".join(filter(None, (row["role"], row["author"])))))
-        save = entries.create_entry if row["struck"] else submit_entry  # a struck entry raises no alarm
-        entry = save(room=self.room, draft=draft, user=self.user, role=role or self.role)
-        if not row["struck"] and entry.is_danger_asked:  # its author is not here to be asked
+        role = role or self.role
+        if row["struck"]:  # it raises no alarm
+            return entries.create_entry(room=self.room, draft=draft, user=self.user, role=role)
+        entry = submit_entry(room=self.room, draft=draft, user=self.user, role=role, is_imported=True)
+        if entry.is_danger_asked:  # its author is not here to be asked
             follow_as_emergency(entry=entry, user=None)
         return entry
 

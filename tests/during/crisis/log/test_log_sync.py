@@ -1,5 +1,6 @@
 """Log entries sent by a browser, however long it queued them."""
 
+import io
 from dataclasses import replace
 from typing import Any
 from uuid import uuid4
@@ -13,6 +14,7 @@ from boucle.during.crisis.log.actions.submission import submit_entry
 from boucle.during.crisis.models import LogEntry
 from boucle.foundation.core.attachments import Attachment
 from tests import scenes
+from tests.during.crisis.log.offline_helpers import import_entries
 from tests.factories import rooms
 from tests.factories.rooms import Crew
 
@@ -98,3 +100,12 @@ def test_a_photo_added_after_going_back_is_kept_once(crew):
     for each in (draft, illustrated, illustrated):
         submit_entry(room=crew.room, draft=each, user=crew.phone)
     assert [each.files.count() for each in crew.room.entries.order_by("number")] == [0, 1]
+
+
+def test_a_line_that_arrived_is_not_added_again_from_the_file_of_a_phone_whose_clock_is_wrong(crew, phone):
+    uid = uuid4()
+    send(phone, crew, {"uid": str(uid), "text": "Le pont est coupé"})
+    file = io.BytesIO(f"uid;when;text\n{uid};2026-01-05T23:00;Le pont est coupé\n".encode())
+    [row] = import_entries(room=crew.room, file=file, name="a.csv", user=crew.mayor, role="")
+    assert row.is_duplicate
+    assert crew.room.entries.count() == 1

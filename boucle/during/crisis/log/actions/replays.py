@@ -25,6 +25,11 @@ def says_otherwise(entry: LogEntry, draft: entries.EntryDraft) -> bool:
     return _gives_other_time(entry, draft) or _adds_files(entry, draft)
 
 
+def has_other_text(entry: LogEntry, draft: entries.EntryDraft) -> bool:
+    """The rule for a file's row, whose times come from a device's own clock or were rounded by a spreadsheet."""
+    return not _reads_the_same(entry.text, entries.build_entry(entry.room, draft).text)
+
+
 def derive_uid(draft: entries.EntryDraft) -> UUID:
     content = [getattr(draft, name) for name in (*WORDS, *CHOICES, "happened_at")]
     return form_keys.derive(draft.uid, *content, [len(each.content) for each in draft.files])

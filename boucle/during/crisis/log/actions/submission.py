@@ -15,11 +15,14 @@ from boucle.foundation.accounts.models import User
 
 
 @transaction.atomic
-def submit_entry(*, room: Room, draft: entries.EntryDraft, user: User, role: str = "") -> LogEntry:
+def submit_entry(
+    *, room: Room, draft: entries.EntryDraft, user: User, role: str = "", is_imported: bool = False
+) -> LogEntry:
     # Accept an urgent entry even if a colleague closed the situation while it was being typed.
     draft = replace(draft, is_follow_up=draft.priority == Priority.URGENT)
     entry = entries.create_entry(room=room, draft=draft, user=user, role=role)
-    if replays.says_otherwise(entry, draft):  # the form was filled in again, under the uid that the device gave it
+    is_other = replays.has_other_text if is_imported else replays.says_otherwise
+    if is_other(entry, draft):  # the form was filled in again, under the uid that the device gave it
         draft = replace(draft, uid=replays.derive_uid(draft))
         entry = entries.create_entry(room=room, draft=draft, user=user, role=role)
     if entry.priority == Priority.URGENT and (danger.is_news(entry) or entry.room.situation.is_closed):
