@@ -28,8 +28,8 @@ def seed_records(town: Territory, user: User, records: Sequence[tuple[str, dict[
 def seed_subscribers(town: Territory, user: User, numbers: range, homes: Sequence[tuple[str, str]]) -> None:
     """`numbers` end their phone numbers. Each takes the next (name, address) of `homes`, which may be fewer."""
     located = [(name, reader.read_address(address, town)) for name, address in homes]
-    for number, (name, location) in zip(numbers, cycle(located)):
-        details = subscriptions.Details(
+    people = [
+        subscriptions.Details(
             territory=town,
             channel=AlertChannel.SMS,
             destination=f"{FICTION_PREFIX}{number:04}",
@@ -37,4 +37,6 @@ def seed_subscribers(town: Territory, user: User, numbers: range, homes: Sequenc
             location=location,
             language=settings.LANGUAGE_CODE,
         )
-        subscriptions.enrol(details, user=user)
+        for number, (name, location) in zip(numbers, cycle(located))
+    ]
+    subscriptions.enrol_new(people, user=user)

@@ -1,10 +1,13 @@
 """Vague addresses, shared numbers and untidy spreadsheets leave nobody out."""
 
 import io
+from unittest.mock import Mock
 
 import pytest
+from django.db import OperationalError
 
-from boucle.during.crisis.alerts.subscribers.actions import importer
+from boucle.during.crisis.alerts.subscribers.actions import dispatch, importer, subscriptions
+from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertSubscriber
 from tests import import_pages, scenes
 from tests.during.crisis.alerts.alerts_helpers import send
@@ -107,6 +110,28 @@ def test_stop_is_not_counted_and_start_brings_the_alert_in_force(crew, gateway, 
         reply("START", MOBILE)
         work()
     assert len(gateway.sent) == 1
+
+
+def test_people_enrolled_together_each_get_the_alert_in_force(crew, gateway):
+    send(crew)
+    work()
+    numbers = [MOBILE, "+33639980002"]
+    shared = {"territory": crew.room.situation.territory, "channel": AlertChannel.SMS, "language": "fr"}
+    people = [subscriptions.Details(destination=number, **shared) for number in numbers]
+    subscriptions.enrol_new(people, user=crew.mayor)
+    work()
+    assert sorted(number for number, _text in gateway.sent) == numbers
+
+
+def test_an_enrolment_that_fails_halfway_gets_the_alert_when_it_is_tried_again(crew, gateway, monkeypatch):
+    send(crew)
+    work()
+    with monkeypatch.context() as patched, pytest.raises(OperationalError):
+        patched.setattr(dispatch, "queue_current_alerts", Mock(side_effect=OperationalError))
+        subscribe(crew, MOBILE)
+    subscribe(crew, MOBILE)
+    work()
+    assert [number for number, _text in gateway.sent] == [MOBILE]
 
 
 def test_imported_remarks_reach_the_call_list_and_a_later_import_corrects_them(crew, client):

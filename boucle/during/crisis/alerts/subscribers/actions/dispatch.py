@@ -97,11 +97,11 @@ def _load_recipients(audience: Audience, *, after: int) -> tuple[list[Recipient]
     return recipients, next_id
 
 
-def queue_current_alerts(subscriber_id: int) -> None:
-    """Send the alerts in force to somebody who has just subscribed."""
+def queue_current_alerts(*subscriber_ids: int) -> None:
+    """Send the alerts in force to those who have just subscribed."""
     for alert in queries.select_dispatched().exclude(type=CapMessageType.CANCEL):
         audience = Audience(alert)
-        rows = list_recipients(AlertSubscriber.objects.filter(pk=subscriber_id))
+        rows = list_recipients(AlertSubscriber.objects.filter(pk__in=subscriber_ids))
         recipients = list(filter(audience.includes, rows))
         # A batch allows one row per number. A row left by an earlier STOP would therefore block the new message.
         numbers = [each.destination for each in recipients]

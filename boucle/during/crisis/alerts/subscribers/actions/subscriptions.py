@@ -1,5 +1,6 @@
 """Sign up, confirm, enrol and remove subscribers."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 
@@ -171,7 +172,6 @@ def replace_subscriber(previous: AlertSubscriber, *, by: AlertSubscriber) -> Non
     remove_subscribers(AlertSubscriber.objects.filter(pk=previous.pk))
 
 
-@transaction.atomic
 def find_same(details: Details) -> AlertSubscriber | None:
     known = list(_select_same_destination(details.territory.pk, details.destination))
     return next((each for each in known if _is_same_address(each, details.location)), None)
@@ -182,6 +182,7 @@ def _is_same_address(subscriber: AlertSubscriber, address: Address) -> bool:
     return subscriber.address == address.words or subscriber.location.is_same_place(address)
 
 
+@transaction.atomic
 def enrol(details: Details, *, user: User) -> bool:
     """Subscribe somebody who gave their consent to staff. Return False if the subscription already exists.
 
@@ -190,10 +191,7 @@ def enrol(details: Details, *, user: User) -> bool:
     """
     same = find_same(details)
     if same is None:
-        created = _create_subscriber(details, user)
-        AlertSubscriber.objects.filter(pk=created.pk).update(confirmed_at=clock.now())
-        events.subscribed.send(AlertSubscriber, subscriber=created)
-        dispatch.queue_current_alerts(created.pk)
+        enrol_new([details], user=user)
         return True
     if person_names.is_same(details.name, same.name):
         same.remarks = remarks.merge(
@@ -208,6 +206,18 @@ def enrol(details: Details, *, user: User) -> bool:
         same.location = details.location._replace(words=same.address)
     same.save(update_fields=["name", "remarks", "other_numbers", "address"])
     return False
+
+
+@transaction.atomic
+def enrol_new(people: Iterable[Details], *, user: User) -> None:
+    """Subscribe people who have no subscription. The audience of each alert in force is built once for them all."""
+    ids = []
+    for details in people:
+        created = _create_subscriber(details, user)
+        AlertSubscriber.objects.filter(pk=created.pk).update(confirmed_at=clock.now())
+        events.subscribed.send(AlertSubscriber, subscriber=created)
+        ids.append(created.pk)
+    dispatch.queue_current_alerts(*ids)
 
 
 def has_name(subscriber: AlertSubscriber, name: str) -> bool:
