@@ -8,6 +8,7 @@ import sys
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
+from itertools import takewhile
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -120,9 +121,15 @@ def pytest_collection_finish(session: pytest.Session) -> None:
 
     Scanning them again for garbage took a twelfth of a run.
     """
-    session.items[:] = scenes.sort_by_scene(session.items)
+    session.items[:] = delay_demo_tests(scenes.sort_by_scene(session.items))
     gc.collect()
     gc.freeze()
+
+
+def delay_demo_tests(tests: list[pytest.Item]) -> list[pytest.Item]:
+    """A demo is seeded again once it is old. Its tests wait for the journeys, which come last and use it too."""
+    first = list(takewhile(lambda test: "live_server" not in test.fixturenames, tests))
+    return [*sorted(first, key=lambda test: "demo" in test.fixturenames), *tests[len(first) :]]
 
 
 @pytest.hookimpl(wrapper=True, tryfirst=True)

@@ -184,8 +184,10 @@ def run_postgresql_tool(program: str, *arguments: str) -> None:
 
 
 def seed_demo_database(name: str) -> None:
+    from boucle.foundation.territories.queries import revision_cache
     from tests.factories import demo as demo_factories
 
+    revision_cache.clear()  # the demo's territories reuse the ids of the last test's
     original, wrappers = connection.settings_dict["NAME"], connection.execute_wrappers
     switch_database(name)
     connection.execute_wrappers = []  # seeding is no part of the test that asks for it

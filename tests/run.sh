@@ -36,10 +36,7 @@ sh tests/unpack.sh kannel kannel kannel-extras &
 sh tests/unpack.sh proxies caddy nginx systemd openssl &
 sh tests/unpack.sh pgbouncer pgbouncer &
 sh tests/gdal.sh &
-# Seed SQLite's demo now: during the tests, one process would wait for the other. PostgreSQL migrates meanwhile.
-# If this fails, the tests try again and report why.
-"$BIN/python" -m pytest --setup-only tests/site/test_demo_story.py >/dev/null &
-"$BIN/python" -m tests.postgresql true &
+"$BIN/python" -m tests.postgresql true & # migrates during the downloads
 wait
 
 results=$(mktemp -d)
