@@ -31,7 +31,7 @@ def try_role(client: Client, role: str):
     [
         ("resident", None, "Gymnase des Tilleuls"),
         ("mayor", context.MAYOR.email, "Gymnase des Tilleuls"),
-        ("dispatcher", context.DISPATCHER.email, "il faudrait une pompe"),
+        ("dispatcher", context.DISPATCHER.email, "l’eau entre chez elle"),
         ("facilitator", context.FACILITATOR.email, "Qui a une pompe à prêter"),
     ],
 )
