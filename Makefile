@@ -41,7 +41,9 @@ $(VENV)/installed: requirements.lock pyproject.toml
 	$(call install_from,requirements.lock)
 	@touch $@ $(VENV)/installed-runtime
 
+# The source is compiled during the downloads, so that the first demo starts sooner.
 $(VENV)/installed-runtime: requirements-runtime.lock pyproject.toml
+	@$(PYTHON) -m compileall -q boucle config >/dev/null 2>&1 &
 	$(call install_from,requirements-runtime.lock)
 	@$(trim)
 	@touch $@
