@@ -1,4 +1,4 @@
-"""Compute, store and compare a situation report's figures. Each figure links to a page that lists what it counts."""
+"""Compute and store a situation report's figures. Each figure links to a page that lists what it counts."""
 
 import math
 from collections.abc import Callable, Iterable, Iterator
@@ -12,8 +12,8 @@ from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
 from django.utils import formats, timezone, translation
 from django.utils.text import format_lazy
-from django.utils.translation import gettext, pgettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext, pgettext_lazy
 
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases import tally as cases_tally
@@ -26,7 +26,7 @@ from boucle.during.crisis.models import Room, SituationReport
 from boucle.during.crisis.open_items.queries import RESPONSES, count_emergencies, count_open, list_open_items
 from boucle.during.crisis.open_items.scope import ScopedCount, join_counts
 from boucle.during.crisis.people.figures import qualify_state, qualify_status, qualify_total
-from boucle.during.crisis.reports import engine, people
+from boucle.during.crisis.reports import people
 from boucle.during.crisis.signals import queue
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -39,16 +39,6 @@ from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
 PEOPLE = "people"  # the group of figures shown separately at the top of a report
 COMMUNES = "communes"  # the cells of a group's table, named `communes.<code>.<column>`
 PRINTED_PREFIXES = ("people.", "communes.", "open.", "needs.", "tasks.late")
-GROUP_TITLES = {
-    "open": _("Open items"),
-    "log": _("Log"),
-    "tasks": _("Tasks"),
-    "fiches": _("Listings"),
-    "needs": _("Needs of neighbours"),
-    "signals": _("Signals"),
-    "topics": _("Signals, by subject (estimated automatically, unless corrected by staff)"),
-    "more": _("In more detail"),
-}
 VERIFICATION_LABELS = {
     VerificationLevel.REPORTED: _("Signals not yet verified"),
     VerificationLevel.CHECKING: _("Signals being verified"),
@@ -61,9 +51,6 @@ CASUALTY_LABELS = {
     "hospital": _("Injured people recorded"),
     "missing": _("Missing people recorded"),
 }
-# Reports of earlier releases have one column for all those who are not safe yet.
-COLUMNS = group_queries.REPORT_COLUMNS | {"unaccounted": _("To account for")}
-MAX_HIGHLIGHTS = 5  # figures quoted in the email
 
 Translations = dict[str, str]  # by language code
 
@@ -71,7 +58,7 @@ Translations = dict[str, str]  # by language code
 @dataclass(frozen=True)
 class Figure:
     name: str  # stable across reports
-    group: str  # PEOPLE or a key of GROUP_TITLES
+    group: str  # PEOPLE or a key of comparison.GROUP_TITLES
     label: Translations
     value: float | None  # None: not known
     address: str  # path of the page that lists its rows
@@ -79,37 +66,6 @@ class Figure:
     other: int = 0  # the count for other crises, which is not part of `value`
     # Measures the use of the software, so it is not printed. Stored, so that a signed report keeps what it printed.
     is_counter: bool = False
-
-
-@dataclass(frozen=True)
-class ComparedFigure:
-    """A figure and its change since the last report. `difference` is None if the two cannot be compared."""
-
-    figure: Figure
-    difference: float | None
-
-    @property
-    def label(self) -> str:
-        return pick_translation(self.figure.label)
-
-    @property
-    def full_label(self) -> str:
-        if self.figure.group == COMMUNES:
-            column = COLUMNS.get(self.figure.name.rpartition(".")[2], gettext("No news"))
-            return f"{self.label} · {column}"
-        if self.figure.group != "topics":
-            return self.label
-        return gettext("%(subject)s (automatic estimate)") % {"subject": self.label}
-
-    @property
-    def value(self) -> str:
-        return format_value(self.figure.value, pick_translation(self.figure.unit), self.figure.other)
-
-    @property
-    def change(self) -> str:
-        if not self.difference:
-            return ""
-        return f"{'+' if self.difference > 0 else '−'}{format_number(abs(self.difference))}"
 
 
 def _translate_all(text: Any) -> Translations:
@@ -443,62 +399,3 @@ def load_figures(report: SituationReport) -> list[Figure]:
 
 def serialize_figures(figures: Iterable[Figure]) -> list[dict[str, Any]]:
     return [asdict(figure) for figure in figures]
-
-
-def compare_figures(report: SituationReport, last: SituationReport | None) -> list[ComparedFigure]:
-    before = {figure.name: figure for figure in load_figures(last)} if last else {}
-    rows = [
-        ComparedFigure(figure, _subtract(figure, _find_earlier(figure, before)) if last else None)
-        for figure in load_figures(report)
-    ]
-    return [row for row in rows if row.figure.value or row.difference or row.figure.group != "topics"]
-
-
-def _find_earlier(figure: Figure, before: dict[str, Figure]) -> Figure | None:
-    """Reports of earlier releases name some statistics by their French label."""
-    return before.get(figure.name) or before.get(f"{figure.group}.{figure.label.get('fr')}"[:120])
-
-
-def _subtract(figure: Figure, before: Figure | None) -> float | None:
-    """Return a figure's change since the last report, or None if the two values cannot be compared.
-
-    If the figure was not in the last report (`before` is None), compare with zero. For a number of people, return None
-    instead.
-    """
-    if before is None:
-        return None if figure.group in (PEOPLE, COMMUNES) else figure.value
-    if figure.value is None or before.value is None or (figure.group == PEOPLE and figure.unit != before.unit):
-        return None
-    return figure.value - before.value
-
-
-def list_people_figures(rows: Iterable[ComparedFigure]) -> list[ComparedFigure]:
-    return [row for row in rows if row.figure.group == PEOPLE]
-
-
-def list_highlights(rows: Iterable[ComparedFigure]) -> list[ComparedFigure]:
-    """Return the figures that changed most since the last report or, if none changed, the first non-zero ones."""
-    known = {row.figure.name: row for row in rows if row.figure.group not in ("more", "topics", PEOPLE, COMMUNES)}
-    if (new := known.get("signals.reported")) and new.value == known["signals.unheld"].value:
-        del known["signals.unheld"]  # redundant
-    now = {name: row.figure.value or 0 for name, row in known.items()}
-    before = {name: now[name] - row.difference for name, row in known.items() if row.difference is not None}
-    changed = engine.rank_changes(before, now)
-    highlights = [known[name] for name in changed] or [row for row in known.values() if row.figure.value]
-    return highlights[:MAX_HIGHLIGHTS]
-
-
-@dataclass(frozen=True)
-class FigureGroup:
-    title: Any  # lazy
-    rows: list[ComparedFigure]
-    is_detail: bool  # secondary information
-
-
-def group_figures(rows: Iterable[ComparedFigure]) -> list[FigureGroup]:
-    found = list(rows)
-    groups = (
-        FigureGroup(title, [row for row in found if row.figure.group == name], name == "more")
-        for name, title in GROUP_TITLES.items()
-    )
-    return [group for group in groups if group.rows]

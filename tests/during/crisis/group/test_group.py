@@ -21,7 +21,7 @@ from boucle.during.crisis.models import Signal, SituationReport
 from boucle.during.crisis.open_items import queries as open_items
 from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.people.actions import new_cases, rounds
-from boucle.during.crisis.reports import communes, figures
+from boucle.during.crisis.reports import communes, comparison, figures
 from boucle.during.crisis.reports.actions import drafts, signatures
 from boucle.during.crisis.reports.exports import pdf
 from boucle.during.crisis.signals.actions import ingest
@@ -90,7 +90,7 @@ def test_the_groups_report_has_a_row_per_commune_and_their_total(hosting):
     report = sign(hosting.group)
     values = {each.name: each.value for each in figures.load_figures(report)}
     assert [values[f"people.{name}"] for name in ("deceased", "hospital", "missing", "evacuated")] == [1, 1, 4, 40]
-    states, official = communes.build_tables(figures.compare_figures(report, None))
+    states, official = communes.build_tables(comparison.compare_figures(report, None))
     assert [row[:4] for row in official.rows] == [
         ["Limonest", "0", "0", "3"],
         ["Bron", "1", "1", "1"],

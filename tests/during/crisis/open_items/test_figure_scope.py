@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 
 from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.open_items.scope import ScopedCount
-from boucle.during.crisis.reports import figures, privacy
+from boucle.during.crisis.reports import comparison, figures, privacy
 from boucle.during.crisis.signals.actions import triage
 from boucle.during.crisis.workspace import debrief, key_figures
 from boucle.during.crisis.workspace.queries import load_handover
@@ -83,7 +83,7 @@ def test_figures_agree_with_a_recount_over_a_closed_and_two_overlapping_crises(c
         assert (rows["tasks.open"].value, rows["tasks.open"].other) == ((1, 1) if mine else (0, 2))
         assert f"{3 * mine['note']} en centre d’accueil" in key_figures.describe_people(room, None)["figures"][-1].note
         assert f"signalements ({ScopedCount(mine['rescue'], other['rescue'])})" in load_handover(room).summary
-    assert figures.ComparedFigure(rows["people.not_reached"], None).value == "non connu, et 1 d’une autre crise"
+    assert comparison.ComparedFigure(rows["people.not_reached"], None).value == "non connu, et 1 d’une autre crise"
     board = client_for(crew.mayor).get(f"/room/{quiet.pk}/").text
     assert f"{other['rescue']} urgences d’autres crises" in read_main(board).get("region", "À traiter").text
     facts = {fact.what: fact.figure for fact in debrief.list_facts(busy.situation)}

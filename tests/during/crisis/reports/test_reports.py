@@ -12,7 +12,7 @@ from boucle.during.crisis.enums import EntryKind, Origin, Priority
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import LogEntry, SituationReport
-from boucle.during.crisis.reports import engine, figures, sections
+from boucle.during.crisis.reports import comparison, engine, figures, sections
 from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.reports.actions import drafts as reports_drafts
 from boucle.during.crisis.reports.actions import signatures
@@ -202,9 +202,9 @@ def test_changed_figures_are_shown_with_their_difference(crew: Crew) -> None:
     drafts = [MessageDraft(f"Message {number}", Origin.PHONE) for number in range(3)]
     ingest.ingest_messages(room=crew.room, drafts=drafts)
     report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
-    rows = figures.compare_figures(report, reports_queries.find_last_signed(crew.room))
-    moved = {row.figure.name: row.change for row in figures.list_highlights(rows)}
-    assert moved["signals.reported"] == "+3" and len(moved) <= figures.MAX_HIGHLIGHTS
+    rows = comparison.compare_figures(report, reports_queries.find_last_signed(crew.room))
+    moved = {row.figure.name: row.change for row in comparison.list_highlights(rows)}
+    assert moved["signals.reported"] == "+3" and len(moved) <= comparison.MAX_HIGHLIGHTS
 
 
 def test_a_closed_situation_has_no_new_report(crew: Crew) -> None:

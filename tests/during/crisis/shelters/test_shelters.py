@@ -15,7 +15,7 @@ from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.models import Commitment, PublicAlert, RegisterAccess, Shelter, Stay
 from boucle.during.crisis.open_items.queries import list_open_items
-from boucle.during.crisis.reports import figures, people
+from boucle.during.crisis.reports import comparison, people
 from boucle.during.crisis.reports.actions import drafts, emails
 from boucle.during.crisis.reports.exports import edxl, pdf
 from boucle.during.crisis.shelters.queries import count_received, list_public_shelters
@@ -225,7 +225,7 @@ def test_a_resource_is_added_without_a_plan(crew, mayor):
 
 def test_a_report_leads_with_people_and_says_what_it_does_not_know(crew, mayor):
     def read(report):
-        return [row.value for row in figures.list_people_figures(figures.compare_figures(report, None))]
+        return [row.value for row in comparison.list_people_figures(comparison.compare_figures(report, None))]
 
     report = drafts.get_or_create_draft(room=crew.room, user=crew.mayor)
     unknown = read(report)[0]

@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from boucle.during.crisis import queries, rules
 from boucle.during.crisis.models import Reader, SituationReport
-from boucle.during.crisis.reports import figures, sections
+from boucle.during.crisis.reports import comparison, sections
 from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.reports.actions import readers
 from boucle.foundation.accounts.models import User
@@ -92,7 +92,7 @@ def send_report(*, report: SituationReport, user: User) -> int:
 def _build_email_context(report: SituationReport) -> dict[str, object]:
     situation = report.room.situation
     last = reports_queries.find_last_signed(report.room, report)
-    rows = figures.compare_figures(report, last)
+    rows = comparison.compare_figures(report, last)
     section_texts = sections.load_texts(report)
     return {
         "number": report.number,
@@ -106,13 +106,13 @@ def _build_email_context(report: SituationReport) -> dict[str, object]:
             for section in sections.SECTIONS
             if section_texts[section.name].text
         ],
-        "people": _serialize_rows(figures.list_people_figures(rows)),
-        "figures": _serialize_rows(figures.list_highlights(rows)),
+        "people": _serialize_rows(comparison.list_people_figures(rows)),
+        "figures": _serialize_rows(comparison.list_highlights(rows)),
         "compared_with": last.number if last else 0,
     }
 
 
-def _serialize_rows(rows: list[figures.ComparedFigure]) -> list[dict[str, str]]:
+def _serialize_rows(rows: list[comparison.ComparedFigure]) -> list[dict[str, str]]:
     return [{"label": row.full_label, "value": row.value, "change": row.change} for row in rows]
 
 

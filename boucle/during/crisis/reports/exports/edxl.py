@@ -19,7 +19,7 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis import queries
 from boucle.during.crisis.enums import CapCertainty, CapStatus
 from boucle.during.crisis.models import SituationReport
-from boucle.during.crisis.reports import figures, sections
+from boucle.during.crisis.reports import comparison, figures, sections
 from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.reports.actions import emails
 from boucle.foundation.core import text
@@ -127,7 +127,7 @@ def _serialize_sections(report: SituationReport) -> list[dict[str, str]]:
 
 
 def _serialize_figures(report: SituationReport) -> list[dict[str, Any]]:
-    rows = figures.compare_figures(report, reports_queries.find_last_signed(report.room, report))
+    rows = comparison.compare_figures(report, reports_queries.find_last_signed(report.room, report))
     return [
         {
             "name": row.figure.name,

@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis import queries
 from boucle.during.crisis.models import SituationReport
-from boucle.during.crisis.reports import citations, communes, crisis_map, figures, sections
+from boucle.during.crisis.reports import citations, communes, comparison, crisis_map, sections
 from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.reports.exports import edxl
 from boucle.foundation.core import formatting
@@ -52,9 +52,9 @@ def build_document(report: SituationReport) -> Document:
 
 def _iter_parts(report: SituationReport) -> Iterator[Part]:
     last = reports_queries.find_last_signed(report.room, report)
-    rows = figures.compare_figures(report, last)
+    rows = comparison.compare_figures(report, last)
     note = _("Beside each figure: what changed since report %(number)d.") % {"number": last.number or 0} if last else ""
-    if people := figures.list_people_figures(rows):
+    if people := comparison.list_people_figures(rows):
         yield Part(_("Human impact"), facts=note, blocks=[_build_table("", people)])
     for table in communes.build_tables(rows):
         numbers = (False, *[True] * len(table.head[1:]))
@@ -67,11 +67,11 @@ def _iter_parts(report: SituationReport) -> Iterator[Part]:
             yield Part(
                 str(section.title), facts=_format_unchanged_since(text.since), blocks=[Prose(Markdown(text.text))]
             )
-    if groups := figures.group_figures(row for row in rows if not row.figure.is_counter):
+    if groups := comparison.group_figures(row for row in rows if not row.figure.is_counter):
         yield Part(_("Figures"), facts=note, blocks=[_build_table(str(group.title), group.rows) for group in groups])
 
 
-def _build_table(caption: str, rows: Sequence[figures.ComparedFigure]) -> Table:
+def _build_table(caption: str, rows: Sequence[comparison.ComparedFigure]) -> Table:
     cells = [(row.label, row.value, row.change) for row in rows]
     return Table(caption, ("", "", ""), cells, (False, True, True), widths=(8, 3, 1), has_row_headers=False)
 

@@ -15,7 +15,7 @@ from boucle.during.crisis import rules
 from boucle.during.crisis.alerts import approvers
 from boucle.during.crisis.enums import CapCertainty, CapSeverity
 from boucle.during.crisis.models import SituationReport
-from boucle.during.crisis.reports import citations, communes, figures, queries, sections
+from boucle.during.crisis.reports import citations, communes, comparison, queries, sections
 from boucle.during.crisis.reports.actions import drafts, emails, signatures
 from boucle.during.crisis.reports.exports import edxl, pdf
 from boucle.during.crisis.reports.forms import CONFIDENCES, SEVERITIES, ReportForm
@@ -95,7 +95,7 @@ def build_report_context(report: SituationReport) -> dict[str, Any]:
     last = queries.find_last_signed(report.room, report)
     before = sections.load_texts(last) if last else {}
     section_texts = citations.load_marked_texts(report)
-    rows = figures.compare_figures(report, last)
+    rows = comparison.compare_figures(report, last)
     shown = [
         {
             "section": section,
@@ -112,10 +112,10 @@ def build_report_context(report: SituationReport) -> dict[str, Any]:
         "report": report,
         "last": last,
         "shown": shown,
-        "people": figures.list_people_figures(rows),
+        "people": comparison.list_people_figures(rows),
         "communes": communes.build_tables(rows),
-        "highlights": figures.list_highlights(rows),
-        "groups": figures.group_figures(rows),
+        "highlights": comparison.list_highlights(rows),
+        "groups": comparison.group_figures(rows),
         "writer": queries.format_member(report.room, report.written_by, report.written_at),
         "signer": signer,
         "severity": dict(SEVERITIES).get(CapSeverity(report.severity))
@@ -167,13 +167,13 @@ def edit_report(request: HttpRequest, ctx: RoomContext, uid: UUID) -> HttpRespon
 
 
 def _build_editor_context(report: SituationReport, form: ReportForm) -> dict[str, Any]:
-    rows = figures.compare_figures(report, form.last_report)
+    rows = comparison.compare_figures(report, form.last_report)
     return {
         "report": report,
         "parts": list(form.list_editors(queries.list_suggested_entries(report))),
-        "people": figures.list_people_figures(rows),
+        "people": comparison.list_people_figures(rows),
         "communes": communes.build_tables(rows),
-        "groups": figures.group_figures(rows),
+        "groups": comparison.group_figures(rows),
         "has_unreviewed_text": any(each.is_taken for each in form.current.values()),
     }
 

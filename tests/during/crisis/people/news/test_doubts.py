@@ -10,7 +10,7 @@ from boucle.during.cases import tally
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Message
 from boucle.during.crisis.people.actions import mentions
-from boucle.during.crisis.reports import figures
+from boucle.during.crisis.reports import comparison, figures
 from boucle.foundation.core import clock
 from tests.during.crisis.people.news.helpers import INSIDE, LUC, call, check_in, count, find, route, tell
 from tests.during.crisis.shelters.shelters_helpers import another_room
@@ -29,7 +29,7 @@ def accident(crew, mayor):
 
 
 def read_report(room):
-    rows = (figures.ComparedFigure(each, None) for each in figures.build_people_figures(room, None))
+    rows = (comparison.ComparedFigure(each, None) for each in figures.build_people_figures(room, None))
     return {row.figure.name.removeprefix("people."): row.value for row in rows}
 
 
