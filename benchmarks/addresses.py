@@ -32,16 +32,19 @@ def main() -> None:
 def _measure_load(paths: list[Any], size: int) -> None:
     from boucle.foundation.territories.addresses import actions as addresses_actions
 
+    bytes_before = _measure_stored_bytes()
     started = time.perf_counter()
     report = addresses_actions.load_addresses(paths=paths)
     seconds = time.perf_counter() - started
     figures.report(
         f"loading {report.addresses:,} addresses", seconds, "s", at_most=MAX_LOAD_SECONDS * max(1, size / 1e6)
     )
-    figures.report("size of each", _measure_table_bytes() / report.addresses, "B", at_most=MAX_BYTES_PER_ADDRESS)
+    added_bytes = _measure_stored_bytes() - bytes_before
+    figures.report("size of each", added_bytes / report.addresses, "B", at_most=MAX_BYTES_PER_ADDRESS)
 
 
-def _measure_table_bytes() -> int:
+def _measure_stored_bytes() -> int:
+    """Measure the streets' tables on PostgreSQL, and all used pages on SQLite, whose `dbstat` is optional."""
     from django.db import connection
 
     with connection.cursor() as cursor:
@@ -51,7 +54,10 @@ def _measure_table_bytes() -> int:
                 " WHERE relkind = 'r' AND relname LIKE 'territories_street%%'"
             )
         else:
-            cursor.execute("SELECT sum(pgsize) FROM dbstat WHERE name LIKE '%street%'")
+            cursor.execute(
+                "SELECT (page_count - freelist_count) * page_size"
+                " FROM pragma_page_count, pragma_freelist_count, pragma_page_size"
+            )
         return int(cursor.fetchone()[0])
 
 

@@ -1,0 +1,3 @@
+"""Settings, root URLs and the `boucle` command."""
+
+import boucle  # noqa: F401  # chooses the SQLite library before Django loads its backend

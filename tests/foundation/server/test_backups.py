@@ -157,6 +157,19 @@ def back_up_and_close(target: Path) -> None:
     connection.close()
 
 
+@pytest.mark.only_on("sqlite", reason="PostgreSQL repairs its own files")
+def test_a_damaged_database_is_set_aside_and_replaced_by_the_backup(tmp_path: Path, settings: Settings) -> None:
+    settings.BOUCLE = {**settings.BOUCLE, "BACKUP_DIR": str(tmp_path / "kept")}
+    add_places("A")
+    dump.create_backup(target=tmp_path / "copy.tar.gz")
+    damaged = b"not a database" * 500
+    (tmp_path / "live.sqlite3").write_bytes(damaged)
+    with staging.use_sqlite_file(tmp_path / "live.sqlite3"):
+        restore.restore_backup(source=tmp_path / "copy.tar.gz")
+        assert Territory.objects.get().code == "A"
+    assert (tmp_path / "live.sqlite3.damaged").read_bytes() == damaged
+
+
 def test_a_damaged_backup_is_rejected_and_nothing_changes(tmp_path: Path) -> None:
     add_places("A")
     path = tmp_path / "copy.tar.gz"

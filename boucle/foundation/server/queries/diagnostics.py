@@ -23,7 +23,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope
-from boucle.foundation.core import clock, formatting
+from boucle.foundation.core import clock, formatting, sqlite_library
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle.models import Delivery
 from boucle.foundation.messages import queries as messages_queries
@@ -61,8 +61,6 @@ EMAIL_REMEDIES = {
 
 MAX_LISTED_NAMES = 5  # per finding
 MIN_FREE_BYTES = 512 * 1024 * 1024
-# The WAL-reset bug (sqlite.org/wal.html) is fixed from this version on, and in two older branches.
-WAL_FIX, WAL_BACKPORTS = (3, 51, 3), ((3, 50, 7), (3, 44, 6))
 
 
 def run_diagnostics() -> Iterator[Finding]:
@@ -174,14 +172,17 @@ def diagnose_integrity() -> Finding:
 
 
 def diagnose_sqlite_version() -> Finding:
-    version = sqlite3.sqlite_version_info
-    name = f"SQLite {'.'.join(map(str, version))}"
-    if version >= WAL_FIX or any(version[:2] == fix[:2] and version >= fix for fix in WAL_BACKPORTS):
+    source = "pysqlite3" if sqlite_library.is_bundled() else _("system library")
+    name = f"SQLite {sqlite3.sqlite_version} ({source})"
+    if sqlite_library.has_wal_fix(sqlite3.sqlite_version_info):
         return Finding("ok", name)
     return Finding(
         "advice",
         _("%(name)s has a rare bug that can damage the database (WAL-reset bug)") % {"name": name},
-        _("Install SQLite 3.51.3 or later, unless your system has fixed it. Keep backups on another disk."),
+        _(
+            "Unless your system has fixed it, update its SQLite to 3.51.3 or later, or move to PostgreSQL. "
+            "Keep backups on another disk."
+        ),
     )
 
 

@@ -1,0 +1,90 @@
+"""Where pysqlite3 differs from the standard module on Debian's library, the adapter removes the difference."""
+
+import gc
+from contextlib import closing
+
+import pytest
+
+pytest.importorskip("pysqlite3", reason="it has no wheel for this platform")
+
+from boucle.foundation.core import bundled_sqlite
+
+connect = bundled_sqlite.NAMES["connect"]
+
+
+@pytest.fixture
+def database(tmp_path):
+    with closing(connect(tmp_path / "db", isolation_level=None, cached_statements=20)) as opened:
+        opened.execute("CREATE TABLE person (name TEXT UNIQUE)")
+        opened.execute("INSERT INTO person VALUES ('Ana Lambert'), ('Bruno'), ('Chloé')")
+        yield opened
+
+
+def test_a_deleted_row_leaves_nothing_in_the_file(database, tmp_path):
+    assert b"Ana Lambert" in (tmp_path / "db").read_bytes()
+    database.execute("DELETE FROM person WHERE name = 'Ana Lambert'")
+    assert b"Ana Lambert" not in (tmp_path / "db").read_bytes()
+
+
+def test_statistics_count_the_rows_and_hold_none_of_their_values(database):
+    database.execute("ANALYZE")
+    assert database.execute("SELECT stat FROM sqlite_stat1").fetchall() == [("3 1",)]
+    assert database.execute("SELECT sample FROM sqlite_stat4").fetchall() == []
+
+
+def test_a_cursor_is_read_to_its_end_across_a_rollback(database):
+    names = []
+    for (name,) in database.execute("SELECT name FROM person ORDER BY rowid"):
+        database.execute("BEGIN")
+        database.execute("INSERT INTO person VALUES ('Driss')")
+        database.rollback()
+        names.append(name)
+    database.rollback()  # outside a transaction, it does nothing
+    assert names == ["Ana Lambert", "Bruno", "Chloé"]
+
+
+def count_compilations(database, statements):
+    """SQLite asks the authorizer only while it compiles."""
+    asked = []
+    database.set_authorizer(lambda *question: asked.append(question) or 0)
+    for sql in statements:
+        database.execute(sql).fetchall()
+    return len(asked)
+
+
+def test_new_statements_are_compiled_once_although_older_ones_filled_the_cache(database):
+    for number in [*range(50)] * 3:
+        database.execute(f"SELECT {number}").fetchall()
+    assert count_compilations(database, ["SELECT 'a'", "SELECT 'b'"] * 10) == 2
+
+
+def test_the_cache_drops_the_least_recently_used_statement(database):
+    others = [f"SELECT {number}" for number in range(40)]
+    in_turn = [sql for other in others for sql in ("SELECT 'often'", other)]
+    assert count_compilations(database, [*in_turn, others[20]]) == 1 + 40 + 1
+
+
+def test_two_cursors_run_the_same_statement_at_once(database):
+    sql = "SELECT name FROM person"
+    assert len([(one, other) for one in database.execute(sql) for other in database.execute(sql)]) == 9
+
+
+def test_a_forgotten_connection_releases_its_lock_without_the_garbage_collector(database, tmp_path):
+    database.execute("PRAGMA busy_timeout=0")
+    gc.disable()
+    try:
+        connect(tmp_path / "db").execute("BEGIN IMMEDIATE")
+        database.execute("BEGIN IMMEDIATE")
+    finally:
+        gc.enable()
+
+
+def test_a_backup_tells_a_damaged_file_from_one_that_cannot_be_written(database, tmp_path):
+    (tmp_path / "damaged").write_bytes(b"not a database" * 500)
+    (tmp_path / "read-only").touch()
+    raised = []
+    for target in ("damaged", "read-only?mode=ro"):
+        with closing(connect(f"file:{tmp_path}/{target}", uri=True)) as copy, pytest.raises(copy.Error) as error:
+            database.backup(copy)
+        raised.append(error.type.__name__)
+    assert raised == ["DatabaseError", "OperationalError"]
