@@ -8,6 +8,7 @@ import hashlib
 import json
 import shutil
 import sqlite3
+from collections.abc import Collection
 from contextlib import closing
 from datetime import date
 from pathlib import Path
@@ -20,7 +21,7 @@ from django.db.models import Q
 from pytest_django import Settings
 
 from boucle.after.recovery.models import VictimFile, Visit
-from boucle.before.plans.models import Measure
+from boucle.before.plans.models import Leaflet, Measure
 from boucle.before.town.enums import MEETING_PLACES
 from boucle.before.town.models import HELD_MODELS, Holder, Role, Site
 from boucle.before.town.records import types
@@ -40,6 +41,7 @@ from boucle.during.crisis.models import (
 from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
 from boucle.during.mutual_aid.models import Callee, Match, Need
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, select_callees
+from boucle.foundation.core import phones
 from boucle.foundation.lifecycle.models import Contribution, Delivery
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.server.backups import archive, restore, staging, upgrade
@@ -53,6 +55,8 @@ from tests.foundation.server.released_backups_helpers import BY_POSTGRESQL, BY_S
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
+# The demo of each release, in the shared data, from the oldest to the newest.
+DEMOS = ("demo-2026-12", "demo-6cbb49f", "demo-c0bb95c", "demo-1c0b568", "demo-b1acaaf", "demo-bff5d39")
 # The demo's exercise evening, played at 6cbb49f: log entries, a strike, attachments, an alert, signed reports.
 EVENING = RELEASED / "release-6cbb49f-evening.backup"
 MOVED_ON = {Heartbeat: {"at"}, Territory: {"revision"}}  # by every restore
@@ -68,6 +72,16 @@ ADDED = {"django_migrations", "django_content_type", "auth_permission"}  # to, b
 ADDED |= {"live_event"}  # open pages are told that an order's streets were read
 RESTORE_NOTICES = {stored_settings.RESTORED_TO, stored_settings.UNCHECKED_SINCE, stored_settings.LOST_PERIOD}
 MIGRATING_CODE = (*databases.MIGRATIONS, "boucle/foundation/server/backups/staging.py")
+# A backup's victim files and surveyed doors.
+VICTIMS_BEFORE_0_6 = (
+    "SELECT f.id, name, phone, street, email FROM recovery_file f JOIN lifecycle_contact c ON c.id = contact_id",
+    "SELECT id, address, street, damage, team_id FROM recovery_door",
+)
+VICTIMS = (
+    "SELECT f.id, h.name, display(h.phones), h.address, c.email FROM recovery_file f"
+    " JOIN cases_case h ON h.id = f.case_id JOIN lifecycle_contact c ON c.id = f.contact_id",
+    "SELECT d.id, h.address, h.street, d.damage, d.team_id FROM recovery_door d JOIN cases_case h ON h.id = d.door_id",
+)
 ONCE = pytest.mark.only_on("sqlite", reason="uses its own SQLite files, whichever the engine")
 
 
@@ -106,15 +120,14 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
             found[table] = cursor.fetchone()[0]
     if Holder._meta.db_table not in found:
         found |= count_before_merging(found)
-    for table, count in count_records_from_text().items():
-        if table in found:
-            found[table] -= count
+    if is_before_0_6(tables):
+        for table, count in count_added_by_0_6().items():
+            if table in found:
+                found[table] -= count
     if not has_card_measures:  # a migration derives them from the action cards
         found["plans_measure"] -= Measure.objects.exclude(card=None).count()
     if "watch_doorteam" in found:  # a migration adds the teams that only members or tasks named
         found["watch_doorteam"] -= Team.objects.filter(streets=[]).count()
-    if "cases_case" in found:  # a migration gives a case to each file and surveyed door that had none
-        found["cases_case"] -= Case.objects.filter(Q(kind="victim") | Q(visits__isnull=False, zone=None)).count()
     if "running_storedsetting" in found:
         found["running_storedsetting"] -= StoredSetting.objects.filter(name__in=RESTORE_NOTICES).count()
     if "lifecycle_delivery" in found:
@@ -122,8 +135,13 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
     return found
 
 
-def count_records_from_text() -> dict[str, int]:
-    """A migration makes records of the meeting places and the duty line that plans gave as text."""
+def is_before_0_6(tables: Collection[str]) -> bool:
+    return Leaflet._meta.db_table not in tables
+
+
+def count_added_by_0_6() -> dict[str, int]:
+    """Its migrations make records of the meeting places and the duty line that plans gave as text, and give a case to
+    each file and surveyed door that had none."""
     posts = Site.objects.filter(variety__in=MEETING_PLACES)
     lines = Role.objects.filter(function="Astreinte intercommunale", contact=None, is_open=False)
     return {
@@ -131,6 +149,7 @@ def count_records_from_text() -> dict[str, int]:
         "plans_section_stakes": posts.filter(section__isnull=False).count(),
         "plans_person": lines.count(),
         "plans_section_persons": lines.filter(section__isnull=False).count(),
+        "cases_case": Case.objects.filter(Q(kind="victim") | Q(visits__isnull=False, zone=None)).count(),
     }
 
 
@@ -185,12 +204,13 @@ def check_restored(restored: restore.RestoreResult, *, has_card_measures: bool =
     check_addresses()
 
 
-def check_victims(backed_up: Path) -> None:
+def check_victims(backed_up: Path, tables: Collection[str]) -> None:
     """Each file keeps its name, number and address, and the survey its doors."""
     with closing(sqlite3.connect(backed_up)) as old:
-        tables = "recovery_file f JOIN lifecycle_contact c ON c.id = contact_id"
-        files = set(old.execute(f"SELECT f.id, name, phone, street, email FROM {tables}"))
-        doors = set(old.execute("SELECT id, address, street, damage, team_id FROM recovery_door"))
+        files_sql, doors_sql = VICTIMS_BEFORE_0_6 if is_before_0_6(tables) else VICTIMS
+        old.create_function("display", 1, lambda number: phones.format_for_display(number, "FR"))
+        files = set(old.execute(files_sql))
+        doors = set(old.execute(doors_sql))
     kept = {(each.pk, each.title, each.phones, each.household.address, each.email) for each in VictimFile.objects.all()}
     assert kept == files != set()
     assert set(Visit.objects.values_list("pk", "door__address", "door__street", "damage", "team")) == doors != set()
@@ -315,11 +335,11 @@ def test_a_played_exercise_is_restored_with_its_log_still_append_only() -> None:
 
 
 @pytest.mark.shared
-@pytest.mark.parametrize("name", ["demo-2026-12", "demo-6cbb49f", "demo-c0bb95c", "demo-1c0b568", "demo-b1acaaf"])
+@pytest.mark.parametrize("name", DEMOS)
 def test_the_whole_demo_of_each_release_is_restored(name: str, tmp_path: Path) -> None:
     folder = SHARED / "data" / "released"
     expected = json.loads((folder / f"{name}.counts.json").read_text(encoding="utf-8"))
-    has_card_measures = name in ("demo-c0bb95c", "demo-1c0b568", "demo-b1acaaf")
+    has_card_measures = DEMOS.index(name) >= DEMOS.index("demo-c0bb95c")
     check_restored(restore.restore_backup(source=folder / f"{name}.backup"), has_card_measures=has_card_measures)
     assert list_differences() == []
     tables = {table: count for table, count in expected["tables"].items() if table not in ADDED}
@@ -328,7 +348,7 @@ def test_the_whole_demo_of_each_release_is_restored(name: str, tmp_path: Path) -
     listed = set(held.values_list("section", "function", "contact__name", "contact__phone", "contact__email"))
     assert listed == read_directory(folder / f"{name}.backup", tmp_path) != set()
     if "recovery_file" in tables:
-        check_victims(tmp_path / "boucle.sqlite3")
+        check_victims(tmp_path / "boucle.sqlite3", tables)
     kinds = Contribution.objects.values_list("kind", "state").order_by("kind", "state")
     found: dict[str, int] = {}
     for kind, state in kinds:
