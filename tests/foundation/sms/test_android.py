@@ -15,7 +15,11 @@ from boucle.foundation.sms.models import OutgoingSms
 from tests.factories import accounts, contributions
 from tests.foundation.sms.helpers import NUMBER, call_webhook, send
 
-pytestmark = [pytest.mark.django_db, pytest.mark.parametrize("gateway", ["android"], indirect=True)]
+pytestmark = [
+    pytest.mark.essential,
+    pytest.mark.django_db,
+    pytest.mark.parametrize("gateway", ["android"], indirect=True),
+]
 LIMIT, NO_SERVICE = "Send result: RESULT_ERROR_LIMIT_EXCEEDED", "Send result: RESULT_ERROR_NO_SERVICE"
 UNDELIVERED = "Delivery result from SC +33639980000: 65"
 

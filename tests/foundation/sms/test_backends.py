@@ -13,7 +13,7 @@ from boucle.foundation.sms.backends import base
 from boucle.foundation.sms.models import IncomingSms
 from tests.foundation.sms.helpers import NUMBER, call_webhook, send
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.essential, pytest.mark.django_db]
 every_gateway = pytest.mark.parametrize("gateway", ["generic", "brevo", "ovh", "android"], indirect=True)
 
 

@@ -8,7 +8,7 @@ from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.backends.base import Backend
 from tests.foundation.sms.helpers import NUMBER, send
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.essential, pytest.mark.django_db]
 
 
 class ThirdPartyBackend(Backend):

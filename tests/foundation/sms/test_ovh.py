@@ -13,7 +13,7 @@ from tests.factories import accounts, contributions
 from tests.foundation.sms.helpers import NUMBER, call_webhook, send
 from tests.roles import read_main
 
-pytestmark = [pytest.mark.django_db, pytest.mark.parametrize("gateway", ["ovh"], indirect=True)]
+pytestmark = [pytest.mark.essential, pytest.mark.django_db, pytest.mark.parametrize("gateway", ["ovh"], indirect=True)]
 ACCOUNT = f"/sms/{gateways.ACCOUNT}"
 
 

@@ -24,7 +24,7 @@ from config import environment
 from tests.factories import accounts, contributions, mutual_aid, rooms, situations
 from tests.foundation.sms.helpers import NUMBER, reply, send
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.essential, pytest.mark.django_db]
 NUMBERS = [f"+3363998{number:04}" for number in range(100, 110)]
 DROWNING = "Stop, mon voisin se noie rue Basse"
 

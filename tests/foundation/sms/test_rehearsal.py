@@ -21,7 +21,7 @@ from tests.before.plans.call_out_helpers import activate, work
 from tests.factories import accounts, contributions, rooms
 from tests.foundation.sms.helpers import NUMBER, call_webhook, reply
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.essential, pytest.mark.django_db]
 PAGE = "/state/sms/"
 
 

@@ -35,6 +35,8 @@ from tests.factories.lesson_pages import client_for
 from tests.foundation.lifecycle.races_helpers import run_concurrently
 from tests.front import read_form
 
+pytestmark = pytest.mark.essential
+
 TREE = "Un arbre est couché sur la route"
 
 

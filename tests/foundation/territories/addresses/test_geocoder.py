@@ -10,6 +10,8 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import addresses, contributions, territories
 
+pytestmark = pytest.mark.essential
+
 BIS = (45.7721, 4.8822)
 
 

@@ -17,6 +17,8 @@ from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.models import Street, StreetWord, StreetWordUse, Territory
 from tests.factories import addresses, territories
 
+pytestmark = pytest.mark.essential
+
 
 @pytest.fixture(autouse=True)
 def in_english() -> Iterator[None]:

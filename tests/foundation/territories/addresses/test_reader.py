@@ -12,6 +12,8 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import address_towns
 
+pytestmark = pytest.mark.essential
+
 
 @scenes.scene
 def towns():

@@ -4,6 +4,8 @@ import pytest
 
 from boucle.foundation.territories.addresses import address_parser, house_numbers, similarity, tokens
 
+pytestmark = pytest.mark.essential
+
 
 @pytest.mark.parametrize(
     ("one", "other"),

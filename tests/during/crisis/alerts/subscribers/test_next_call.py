@@ -16,6 +16,8 @@ from tests.during.crisis.alerts.alerts_helpers import send
 from tests.during.crisis.alerts.subscribers.helpers import call_next, subscribe, work
 from tests.factories import rooms
 
+pytestmark = pytest.mark.essential
+
 
 @scenes.scene
 def crew() -> rooms.Crew:

@@ -16,6 +16,8 @@ from tests.factories import addresses, rooms
 from tests.foundation.sms.helpers import reply
 from tests.html_forms import read_form
 
+pytestmark = pytest.mark.essential
+
 MOBILE = "+33639980001"
 VAGUE = [
     *("-", "inconnue", "rue inconnue", "Bron", "12", "angle Dormoy / Taillade", "rue Dormoy"),

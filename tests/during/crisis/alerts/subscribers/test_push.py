@@ -24,6 +24,8 @@ from tests.during.crisis.alerts.alerts_helpers import LOUD, draft, send
 from tests.during.crisis.alerts.subscribers.helpers import subscribe, work
 from tests.factories import rooms
 
+pytestmark = pytest.mark.essential
+
 BROWSER_KEY, AUTH = ec.derive_private_key(27, ec.SECP256R1()), b"sixteen bytes ok"
 POINT = BROWSER_KEY.public_key().public_bytes(serialization.Encoding.X962, serialization.PublicFormat.UncompressedPoint)
 KEYS = {

@@ -2,8 +2,12 @@
 
 import io
 
+import pytest
+
 from boucle.during.crisis.alerts.subscribers import rows
 from boucle.during.mutual_aid.register import parser
+
+pytestmark = pytest.mark.essential
 
 
 def test_a_landline_needs_no_email_consent_and_an_employers_number_is_not_enrolled():

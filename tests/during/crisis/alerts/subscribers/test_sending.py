@@ -34,6 +34,8 @@ from tests.during.crisis.alerts.subscribers.helpers import call_next, subscribe,
 from tests.factories import addresses, contributions, rooms, situations
 from tests.foundation.sms.helpers import reply
 
+pytestmark = pytest.mark.essential
+
 NEAR, FAR, UNKNOWN, LANDLINE = "+33639980001", "+33639980002", "+33639980003", "+33465710004"
 
 

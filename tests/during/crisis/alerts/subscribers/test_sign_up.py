@@ -20,6 +20,8 @@ from tests import import_pages, scenes
 from tests.during.crisis.alerts.subscribers.helpers import subscribe, work
 from tests.factories import rooms
 
+pytestmark = pytest.mark.essential
+
 URL, STAFF_URL, NUMBER = "/t/bron/alerts/sign-up/", "/t/bron/alerts/subscribers/", "+33639980001"
 
 
