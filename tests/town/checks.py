@@ -1,5 +1,6 @@
 """What must hold after each step. A failure is a sentence about the town."""
 
+import re
 from contextlib import contextmanager
 from functools import cache
 from unittest.mock import patch
@@ -38,6 +39,17 @@ def check_calls_reach_their_commune(town: Town, calls: list[Call]) -> None:
         pages = [town.secretaries[finder].get(url) for url in urls]
         was_declined = any(_select_transfers(item, finder).exclude(ended_at=None).exists() for item in items)
         assert was_declined or any(call.word in page.text for page in pages), f"{finder} does not find {call.word}."
+
+
+def check_no_door_is_missed(sheet: list[tuple[str, str]], evacuated: list[str]) -> None:
+    """A team's sheet has a row for each house to evacuate, even if nobody is known to live there."""
+    missed = set(map(spell_door, evacuated)) - {spell_door(title) for title, _words in sheet}
+    assert not missed, f"No team is sent to {sorted(missed)}."
+
+
+def spell_door(address: str) -> str:
+    """“3A Grand'Rue” and “3 a Grand'Rue” are one door."""
+    return re.sub(r"^(\d+) ?", r"\1 ", address.lower())
 
 
 def check_pages_match_their_uncached_version(town: Town, places: list[Territory] | None = None) -> None:

@@ -7,34 +7,48 @@ from lxml import html
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts.subscribers.actions import dispatch
-from boucle.during.crisis.models import PublicAlert, Team
+from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.people.actions import mentions
 from boucle.foundation.sms.models import OutgoingSms
 from tests.factories import address_towns, addresses, spellings
 from tests.town import checks, staff, world
 from tests.town.ledger import BELGIAN_STREETS, FRENCH_STREETS, NUMBERS, Ledger, Order, Resident
 
-NAMES = "Collard Bouzid Thonnard Lambotte Renkin Dethier Monfort Servais Closset Pirard Hansenne Gilson".split()
+NAMES = "Collard Bouzid Thonnard Lambotte Renkin Dethier Monfort Servais Closset Pirard Hansenne Gilson Wuidar".split()
 
 
 def build_ledger(front, seed: int, country: str) -> Ledger:
-    """Each street has three households, two of them in one house."""
+    """Each street has three households, two of them in one house. The last household lives at a "bis"."""
     is_belgian = country == "BE"
     town = world.build_belgian_town(front, seed) if is_belgian else world.build_town(front, seed)
     commune = town.communes[0]
     postal_code, prefix = ("4870", "+324700001") if is_belgian else ("30250", "+336399801")
     streets = tuple(town.rng.sample(BELGIAN_STREETS if is_belgian else FRENCH_STREETS, 4))
     load = address_towns.load_belgian if is_belgian else addresses.load
+    houses = [spellings.House(n, "", street, postal_code, commune.name) for street in streets for n in NUMBERS]
+    bis = spellings.House(3, "A" if is_belgian else "bis", streets[0], postal_code, commune.name)
     load(
-        (str(n), "", street, postal_code, each.code, each.name, each.lat + at * 0.002, each.lon + n * 0.0003)
+        (
+            str(house.number),
+            house.suffix,
+            house.street,
+            postal_code,
+            each.code,
+            each.name,
+            *_place(house, streets, each),
+        )
         for each in town.communes
-        for at, street in enumerate(streets)
-        for n in NUMBERS
+        for house in [*houses, bis]
     )
-    houses = [spellings.House(n, "", street, postal_code, commune.name) for street in streets for n in (3, 8, 8)]
-    residents = [Resident(NAMES[at], f"{prefix}{at:02}", house) for at, house in enumerate(houses)]
+    homes = [house for house in houses for number in (3, 8, 8) if house.number == number]
+    residents = [Resident(NAMES[at], f"{prefix}{at:02}", house) for at, house in enumerate([*homes, bis])]
     staff.start_crisis(town, commune)
-    return Ledger(town, streets, residents, town.crises[commune])
+    return Ledger(town, streets, residents, [*houses, bis], town.crises[commune])
+
+
+def _place(house: spellings.House, streets: tuple[str, ...], commune) -> tuple[float, float]:
+    steps = house.number + (0.5 if house.suffix else 0)
+    return commune.lat + streets.index(house.street) * 0.002, commune.lon + steps * 0.0003
 
 
 def _url(ledger: Ledger, route: str, *args) -> str:
@@ -49,10 +63,8 @@ def _press(ledger: Ledger, url: str, **fields):
 
 def subscribe(ledger: Ledger, resident: Resident) -> None:
     """Staff copy a paper form, and cannot say more than it does."""
-    page = ledger.secretary.get(f"/t/{ledger.commune.slug}/alerts/subscribers/")
     who = {"name": resident.name, "destination": resident.phone, "address": ledger.write_address(resident)}
-    page = ledger.secretary.submit(page, "has_agreed", has_agreed="on", spot="-", do="enrol", **who)
-    assert page.status_code == 200, checks.read_text(page)
+    staff.enrol(ledger.town, ledger.commune, **who)
     resident.is_subscribed = True
 
 
@@ -168,27 +180,16 @@ def check_orders_reach_their_people(ledger: Ledger) -> None:
 
 def check_everybody_is_at_their_door(ledger: Ledger) -> None:
     """Everybody who was named is found. Under an order, they are at their own door or among the addresses to place."""
-    rows = _read_sheet(ledger)
+    rows = staff.read_sheet(ledger.town, ledger.crisis)
+    checks.check_no_door_is_missed(
+        rows, [f"{each.plate} {each.street}" for each in ledger.houses if any(o.holds(each) for o in ledger.orders)]
+    )
     to_place = ledger.secretary.get(f"/room/{ledger.crisis.pk}/people/unplaced/").text
     for resident in ledger.residents:
         assert _list_cases(resident) or not resident.has_given_news, f"{resident.name} is lost."
-        door = f"{resident.house.number} {resident.house.street}"
-        found = [title for title, words in rows if resident.name in words]
+        door = checks.spell_door(f"{resident.house.plate} {resident.house.street}")
+        found = [checks.spell_door(title) for title, words in rows if resident.name in words]
         if resident.is_vague and resident.name in to_place:
             continue
         if resident.has_given_address and ledger.list_orders(resident):
             assert found == [door], f"{resident.name} lives at {door}, and the team reads {found}."
-
-
-def _read_sheet(ledger: Ledger) -> list[tuple[str, str]]:
-    """Give every street to one team, and return the address and the words of each row of its sheet."""
-    page = ledger.secretary.get(_url(ledger, "door_streets"))
-    streets = html.fromstring(page.text).xpath("//input[@name='streets']/@value")
-    if not streets:
-        return []
-    ledger.secretary.submit(page, "streets", name="Alpha", streets=streets)
-    sheet = ledger.secretary.get(_url(ledger, "team_sheet", Team.objects.get().pk))
-    return [
-        (th.text.partition(",")[0].strip(), th.text_content())
-        for th in html.fromstring(sheet.text).xpath("//tbody//th")
-    ]

@@ -1,11 +1,19 @@
 """The fifth check: everybody who awaits help has an open item, and the stored items equal their rebuild."""
 
+from datetime import timedelta
+
 from django.urls import reverse
 from lxml import html
 
+from boucle.foundation.core import clock
+from boucle.foundation.situations.models import Situation
 from tests import commits
 from tests.factories import open_items
 from tests.town.ledger import RESCUE, TRANSPORT, Ledger
+from tests.town.world import Town
+
+TABS = ("waiting", "ongoing")
+TOO_LONG = timedelta(hours=5)  # for a team to give no news of a rescue
 
 
 def check_stored() -> None:
@@ -16,8 +24,7 @@ def check_stored() -> None:
 
 def check_awaiting(ledger: Ledger) -> None:
     """Each household to rescue or to transport is one row, and those to rescue come first, never as a possibility."""
-    url = reverse("crisis:signals", args=[ledger.crisis.pk])
-    tabs = [_read_rows(ledger, f"{url}?tab={tab}") for tab in ("waiting", "ongoing")]
+    tabs = [list(map(_read, _list_rows(ledger.town, ledger.crisis, tab))) for tab in TABS]
     for resident in ledger.residents:
         if resident.state not in (RESCUE, TRANSPORT):
             continue
@@ -29,6 +36,29 @@ def check_awaiting(ledger: Ledger) -> None:
     assert are_to_rescue == sorted(are_to_rescue, reverse=True), f"A rescue is not first in {tabs[0]}."
 
 
-def _read_rows(ledger: Ledger, url: str) -> list[str]:
-    rows = html.fromstring(ledger.secretary.get(url).text).xpath("//*[@data-live]//li[contains(@class, 'item')]")
-    return [" ".join(row.text_content().split()) for row in rows]
+def check_late_team(town: Town, crisis: Situation, name: str) -> None:
+    """Send a team to a household that has just called for help. It waits again once that team is late."""
+    secretary = town.secretaries[crisis.territory]
+    [row] = [each for each in _list_rows(town, crisis, "waiting") if name in _read(each)]
+    town.note(f"Staff send a team to {name}.")
+    page = secretary.get(row.xpath("string(.//a/@href)"))
+    secretary.submit(page, "to", do="task", title="Y aller en barque", to="Pompiers")
+    _check_tab(town, crisis, name, "ongoing")
+    town.note("The team gives no news for hours.")
+    with clock.freeze(clock.now() + TOO_LONG):
+        _check_tab(town, crisis, name, "waiting")
+        check_stored()
+
+
+def _check_tab(town: Town, crisis: Situation, name: str, true: str) -> None:
+    found = [tab for tab in TABS for row in _list_rows(town, crisis, tab) if name in _read(row)]
+    assert found == [true], f"The rescue of {name} is {true}, and is in the tabs {found}."
+
+
+def _list_rows(town: Town, crisis: Situation, tab: str) -> list:
+    page = town.secretaries[crisis.territory].get(reverse("crisis:signals", args=[crisis.pk], query={"tab": tab}))
+    return html.fromstring(page.text).xpath("//*[@data-live]//li[contains(@class, 'item')]")
+
+
+def _read(row) -> str:
+    return " ".join(row.text_content().split())

@@ -22,6 +22,7 @@ class Resident:
     phone: str  # in E.164
     house: spellings.House
     is_careful: bool = False
+    gives_landmark: bool = False  # always, in place of their address
     is_subscribed: bool = False
     has_given_address: bool = False
     is_vague: bool = False  # they gave a landmark, or mistyped their street
@@ -57,6 +58,7 @@ class Ledger:
     town: Town
     streets: tuple[str, ...]
     residents: list[Resident]
+    houses: list[spellings.House]  # the commune's address base
     crisis: Situation | None = None
     orders: list[Order] = field(default_factory=list)  # in force
 
@@ -86,8 +88,10 @@ class Ledger:
         way = rng.choice([*spellings.list_ways(resident.house), "landmark", "landmark"])
         if resident.is_careful and way in ("landmark", "typo"):
             way = "box"
+        if resident.gives_landmark:
+            way = "landmark"
         resident.has_given_address = True
         resident.is_vague |= way in ("landmark", "typo")
         words = rng.choice(LANDMARKS) if way == "landmark" else spellings.write(resident.house, rng, way)
-        self.town.note(f"{resident.name}, of {resident.house.number} {resident.house.street}, writes “{words}”.")
+        self.town.note(f"{resident.name}, of {resident.house.plate} {resident.house.street}, writes “{words}”.")
         return words

@@ -39,8 +39,8 @@ def declare(night: Night, household: Household) -> None:
     night.hear(household, is_well=status == "safe")
 
 
-def phone(night: Night, household: Household) -> None:
-    crisis = night.pick_crisis(household)
+def phone(night: Night, household: Household, crisis=None) -> None:
+    crisis = crisis or night.pick_crisis(household)
     case = _pick_own_case(night, crisis, household)
     night.town.note(f"{household.name}, {household.address}, phone {crisis} for help; picked: {case}.")
     who = {"name": household.name, "phone": household.phone, "address": _write_address(household, crisis)}

@@ -112,10 +112,11 @@ def get_street(household: Household) -> str:
 def _load_addresses(town: Town) -> None:
     rows = []
     for each in town.households:
-        number, commune = int(each.address.split()[0]), each.commune
+        number, suffix, _rest = each.address.split()[0].partition("bis")
+        commune = each.commune
         lat = commune.lat + world.STREETS.index(get_street(each)) * 0.002
-        point = (lat, commune.lon + number * 0.0001)
-        rows.append((str(number), "", get_street(each), "30250", commune.code, commune.name, *point))
+        point = (lat, commune.lon + int(number) * 0.0001 + (0.00005 if suffix else 0))
+        rows.append((number, suffix, get_street(each), "30250", commune.code, commune.name, *point))
     addresses.load(rows)
 
 

@@ -1,10 +1,11 @@
 """What secretaries and mayors do, on their own pages."""
 
 from django.urls import reverse
+from lxml import html
 
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.group import transfers
-from boucle.during.crisis.models import PublicAlert, Shelter, Transfer
+from boucle.during.crisis.models import PublicAlert, Shelter, Team, Transfer
 from boucle.during.crisis.workspace.actions import start
 from boucle.during.crisis.workspace.forms import StartForm
 from boucle.foundation.accounts.models import User
@@ -50,6 +51,28 @@ def send_alert(town: Town, place: Territory, query: str = "", **answers) -> Publ
 
 def lift_alert(town: Town, alert: PublicAlert) -> PublicAlert:
     return send_alert(town, alert.room.situation.territory, f"?after={alert.pk}&end=1")
+
+
+def enrol(town: Town, place: Territory, **who) -> None:
+    secretary = town.secretaries[place]
+    form = secretary.get(f"/t/{place.slug}/alerts/subscribers/")
+    page = secretary.submit(form, "has_agreed", has_agreed="on", spot="-", do="enrol", **who)
+    assert page.status_code == 200, checks.read_text(page)
+
+
+def read_sheet(town: Town, crisis: Situation) -> list[tuple[str, str]]:
+    """Give every street to one team, and return the address and the words of each row of its sheet."""
+    secretary = town.secretaries[crisis.territory]
+    page = secretary.get(reverse("crisis:door_streets", args=[crisis.pk]))
+    streets = html.fromstring(page.text).xpath("//input[@name='streets']/@value")
+    if not streets:
+        return []
+    secretary.submit(page, "streets", name="Alpha", streets=streets)
+    sheet = secretary.get(reverse("crisis:team_sheet", args=[crisis.pk, Team.objects.get(name="Alpha").pk]))
+    return [
+        (th.text.partition(",")[0].strip(), th.text_content())
+        for th in html.fromstring(sheet.text).xpath("//tbody//th")
+    ]
 
 
 def open_shelter(town: Town, place: Territory, name: str) -> Shelter:

@@ -14,6 +14,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.page_cache import middleware
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.personal_data.models import PendingErasure
+from tests import tiers
 from tests.town import aftermath, checks, doors, figures, items, staff, states
 from tests.town.ledger import NO_NEWS, Ledger
 from tests.town.town_helpers import ALL_SEEDS, STEP
@@ -114,16 +115,9 @@ FAULTS = {
     "the sheltered get no file": (households, "follow_register", lambda recovery: 0, "The files are"),
     "an erasure forgets what came since": (erasure, "_add_newer", do_nothing, "is still in|The files are"),
 }
-FOUND_EARLY = 2  # the other faults need most of the story
 
 
-@pytest.mark.parametrize(
-    "fault",
-    [
-        *list(FAULTS)[:FOUND_EARLY],
-        *(pytest.param(each, marks=pytest.mark.exhaustive) for each in list(FAULTS)[FOUND_EARLY:]),
-    ],
-)
+@pytest.mark.parametrize("fault", tiers.sample(FAULTS, ["a check-in leaves cached occupancy"]))
 @pytest.mark.slow  # tests the checks, not the product
 def test_the_ledger_catches_a_planted_fault(front, now, monkeypatch, fault):
     *change, complaint = FAULTS[fault]

@@ -7,7 +7,8 @@ import pytest
 from boucle.during.cases.actions import links
 from boucle.during.crisis.orders.actions import approval, returns
 from boucle.foundation.core import clock
-from tests.town import doors
+from tests import tiers
+from tests.town import doors, items
 from tests.town.ledger import PARTS, Ledger
 from tests.town.town_helpers import ALL_SEEDS, STEP
 
@@ -15,17 +16,23 @@ pytestmark = [pytest.mark.essential, pytest.mark.usefixtures("gateway")]
 
 
 def list_steps(ledger: Ledger):
-    """Yield what happens next. Every night has a link, a widening and a return under another order."""
+    """Yield what happens next.
+
+    Every night has a link, a widening, a return under another order, a subscriber whom nobody can place, a "bis" and a
+    late team.
+    """
     rng = ledger.town.rng
     first, second, third, _spared = ledger.streets
     known = [ledger.residents[0], ledger.residents[3]]  # at number 3 of the first two streets
-    others = rng.sample([each for each in ledger.residents if each not in known], 10)
-    for resident in known:
+    unplaced, bis = ledger.residents[1], ledger.residents[-1]  # both in the first street
+    others = rng.sample([each for each in ledger.residents if each not in (*known, unplaced, bis)], 9)
+    for resident in (*known, bis):
         resident.is_careful = True
+    unplaced.gives_landmark = True
     doors.add_without_address(ledger, known[0])
-    for resident in [*known, *others[:4]]:
+    for resident in [*known, unplaced, *others[:3]]:
         doors.subscribe(ledger, resident)
-    for resident in others[3:6]:
+    for resident in others[2:5]:
         doors.register(ledger, resident)
     holding_three = [part for part, numbers in PARTS.items() if 3 in numbers]
 
@@ -42,6 +49,13 @@ def list_steps(ledger: Ledger):
     yield give_news
     yield partial(doors.end, ledger, ledger.orders[0])
     yield partial(doors.link_fragile_relative, ledger, known[0])
+    yield partial(call_for_late_team, ledger, bis)
+
+
+def call_for_late_team(ledger: Ledger, resident) -> None:
+    doors.phone(ledger, resident)
+    doors.check(ledger)
+    items.check_late_team(ledger.town, ledger.crisis, resident.name)
 
 
 def play(ledger: Ledger) -> None:
@@ -70,7 +84,7 @@ FAULTS = {
 }
 
 
-@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize("fault", tiers.sample(FAULTS, ["linking loses the order"]))
 @pytest.mark.slow  # tests the checks, not the product
 def test_the_ledger_catches_a_planted_fault(front, now, monkeypatch, fault):
     monkeypatch.setattr(*FAULTS[fault])

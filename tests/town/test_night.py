@@ -8,7 +8,7 @@ from boucle.during.cases import queries
 from boucle.during.cases.actions import links, status
 from boucle.during.cases.models import Case
 from boucle.foundation.core import clock
-from tests.town import headcounts, news
+from tests.town import dawn, headcounts, news
 from tests.town.night import build_night
 from tests.town.night_helpers import settle
 from tests.town.town_helpers import ALL_SEEDS, QUICK_SEEDS, STEP
@@ -25,7 +25,7 @@ STEPS = 25
         *(pytest.param(seed, marks=pytest.mark.exhaustive) for seed in range(QUICK_SEEDS, ALL_SEEDS)),
     ],
 )
-def test_the_night_holds_its_checks(front, now, seed):
+def test_the_night_holds_its_checks(front, now, gateway, seed):
     night, start = build_night(front, seed), clock.now()
     with night.town.telling_its_story():
         for step in range(1, STEPS):
@@ -33,6 +33,9 @@ def test_the_night_holds_its_checks(front, now, seed):
                 settle(night, news.act(night))
         for household in (each for each, truth in night.truths.items() if truth.is_named):
             headcounts.check_found(night, household)
+        with clock.freeze(start + STEPS * STEP):
+            dawn.call_for_late_team(night)
+            dawn.order_out_the_silent(night)
 
 
 @pytest.mark.slow  # tests the checks, not the product

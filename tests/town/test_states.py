@@ -8,6 +8,7 @@ from boucle.during.cases import enums, tally
 from boucle.during.cases.actions import status
 from boucle.during.cases.models import Case
 from boucle.foundation.core import clock
+from tests import tiers
 from tests.town import doors, items, staff, states
 from tests.town.ledger import Ledger
 from tests.town.town_helpers import ALL_SEEDS, STEP
@@ -80,7 +81,7 @@ FAULTS = {
 }
 
 
-@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize("fault", tiers.sample(FAULTS, ["the return loses the evacuees"]))
 @pytest.mark.slow  # tests the checks, not the product
 def test_the_ledger_catches_a_planted_fault(front, now, monkeypatch, fault):
     ledger = build(front, 1)

@@ -13,6 +13,7 @@ from boucle.foundation.open_items import registry
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
+from tests import tiers
 from tests.town import checks, items, residents, staff, world
 from tests.town.town_helpers import ALL_SEEDS, QUICK_SEEDS, STEP
 
@@ -97,7 +98,7 @@ def test_the_fourth_check_fails_if_a_change_does_not_reach_the_communes_inside(t
 WRITES = {"signal": residents.report, "need": residents.ask_for_help, "party": residents.ask_for_transport}
 
 
-@pytest.mark.parametrize("kind", WRITES)
+@pytest.mark.parametrize("kind", tiers.sample(WRITES, ["party"]))
 @pytest.mark.slow  # tests the checks, not the product
 def test_the_fifth_check_fails_if_one_kind_of_item_is_not_written(town, monkeypatch, kind):
     household = town.households[0]

@@ -22,6 +22,7 @@ COMMUNES = (
 STREETS = ("rue du Pont", "rue de la Mairie", "chemin du Vidourle", "impasse des Vignes")  # the same in each commune
 FAMILIES = ("Roux", "Fabre", "Diallo", "Nguyen", "Bastide", "Haddad", "Roux", "Teissier", "Lopez", "Coste")
 HOUSEHOLDS_PER_COMMUNE = 20
+HOUSES = 16  # each of the other households lives at the "bis" of one of these
 SITES = {0: ("Camping du Vidourle", 40), 1: ("Résidence Les Oliviers", 25)}  # by commune: a campsite, a care home
 
 
@@ -109,6 +110,7 @@ def _list_households(commune_number: int, commune: Territory) -> list[Household]
         if number == 0 and commune_number in SITES:
             name, size = SITES[commune_number]
         line = 1 if number == 2 else number  # two neighbours share a phone
-        address = f"{number + 1} {STREETS[number % len(STREETS)]}"
+        plate = number + 1 if number < HOUSES else f"{number - HOUSES + 1}bis"
+        address = f"{plate} {STREETS[number % len(STREETS)]}"
         households.append(Household(name, commune, address, f"063998{commune_number}{line:03}", size))
     return households
