@@ -94,7 +94,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
         is_about_looks = item.get_closest_marker("look") is not None  # same pages on both engines
         if not is_about_looks and (item.get_closest_marker("django_db") or fixtures & DATABASE_FIXTURES):
             item.add_marker(pytest.mark.database)
-            if engines.is_engine_specific(item.nodeid.partition("::")[0], getattr(item, "originalname", item.name)):
+            if engines.is_engine_specific(item.nodeid):
                 item.add_marker(pytest.mark.engine)
 
 

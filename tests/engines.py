@@ -35,7 +35,10 @@ SQL_OF_OUR_OWN = {
     "boucle/standby/laptop": ("tests/standby/test_outage.py",),
     "boucle/standby/management": ("tests/standby/test_outage.py",),
     "boucle/together/consultations": ("tests/together/consultations/test_votes_export.py",),
-    "boucle/together/directory": ("tests/together/directory/test_directory.py",),
+    "boucle/together/directory": (
+        "tests/together/directory/test_directory.py::test_a_person_is_exported_as_open_data_only_if_they_agreed_to_that_too",
+        "tests/together/directory/test_directory.py::test_the_list_is_searched_by_text_role_and_themes",
+    ),
 }
 END_TO_END = (
     "tests/site/test_demo.py",
@@ -44,6 +47,14 @@ END_TO_END = (
     "tests/journeys/test_kill.py",
 )
 PATTERNS = ("tests/during/crisis/log/test_log_pages.py",)  # each engine has its own regular expressions
+# Tests of the files above that would run no more SQL on PostgreSQL than the others do.
+REPEATS = (
+    "tests/commons/search/test_filter.py::",
+    "tests/foundation/server/test_work.py::test_urls_are_loaded_before_a_transaction_needs_them",
+    "tests/foundation/territories/addresses/test_real_spellings.py::test_addresses_as_people_write_them",
+    "tests/site/test_planted_secrets.py::test_no_route_leaks_a_private_marker[anonymous]",
+    "tests/site/test_planted_secrets.py::test_the_static_copy_holds_no_private_marker",
+)
 WRITTEN_SQL = re.compile(r"connection\.vendor|\.execute(many)?\(|RawSQL|\.raw\(")
 # Source text that reveals a test of constraints, threads or real transactions.
 ABOUT_THE_ENGINE = re.compile(r"IntegrityError|DatabaseError|OperationalError|Thread|run_concurrently|transaction=True")
@@ -57,14 +68,15 @@ def list_engine_specific_tests(test_file: str) -> frozenset[str]:
     text = (ROOT / test_file).read_text("utf-8")
     if test_file.startswith(chosen):
         return frozenset({WHOLE})
+    named = frozenset(path.partition("::")[2] for path in chosen if path.startswith(f"{test_file}::"))
     if not ABOUT_THE_ENGINE.search(text):
-        return frozenset()
+        return named
     parts = [part for part in ast.parse(text).body if not isinstance(part, ast.Import | ast.ImportFrom)]
     lines = text.splitlines()
     found = [
         part for part in parts if ABOUT_THE_ENGINE.search("\n".join(lines[get_first_line(part) - 1 : part.end_lineno]))
     ]
-    return frozenset(part.name if is_test(part) else WHOLE for part in found)
+    return named.union(part.name if is_test(part) else WHOLE for part in found)
 
 
 def get_first_line(part: ast.stmt) -> int:
@@ -76,8 +88,9 @@ def is_test(part: ast.stmt) -> TypeGuard[ast.FunctionDef]:
     return isinstance(part, ast.FunctionDef) and part.name.startswith("test_")
 
 
-def is_engine_specific(test_file: str, test: str) -> bool:
-    return bool(list_engine_specific_tests(test_file) & {WHOLE, test})
+def is_engine_specific(node_id: str) -> bool:
+    test_file, _, test = node_id.partition("[")[0].partition("::")
+    return not node_id.startswith(REPEATS) and bool(list_engine_specific_tests(test_file) & {WHOLE, test})
 
 
 if __name__ == "__main__":  # the files that `tests/run.sh` runs on PostgreSQL; others are not collected

@@ -14,4 +14,7 @@ def test_each_package_with_raw_sql_lists_the_tests_that_run_it() -> None:
 
 def test_the_listed_engine_tests_exist() -> None:
     named = [path for paths in engines.SQL_OF_OUR_OWN.values() for path in paths] + list(engines.END_TO_END)
-    assert [path for path in named if not (engines.ROOT / path).exists()] == []
+    for entry in (*named, *engines.REPEATS):
+        path, _, test = entry.partition("[")[0].partition("::")
+        assert (engines.ROOT / path).exists(), entry
+        assert not test or f"def {test}(" in (engines.ROOT / path).read_text("utf-8"), entry

@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import pytest
 from django.test import Client
 
 from boucle.site.static_copy import exports
@@ -25,16 +26,17 @@ def test_the_static_copy_holds_no_private_marker(town: planted.Town, tmp_path: P
     assert {"f", "s", "b", "l"} <= {file.relative_to(tmp_path).parts[0] for file in files}
 
 
-def test_no_route_leaks_a_private_marker(town: planted.Town) -> None:
-    """Requested anonymously, then by a signed-in user without any scope."""
-    stranger = Client()
-    stranger.force_login(accounts.stranger())
-    for client in (Client(), stranger):
-        answers = planted.fetch_all_routes(client, town)
-        assert leaks(answers) == []
-        assert len(answers) < MAX_REQUESTS
-        opened = [each for each in town.references["s"] if planted.SHOWN in answers[f"/s/{each}/entries/"].text]
-        assert len(opened) == len(town.references["s"]) - 2, "all but the directory and the draft have public lines"
-        for start in ("f", "testimonies", "l", "b", "a", "c", "n"):
-            pages = [f"/{start}/{each}/" for each in town.references[start]]
-            assert [answers[page].status for page in pages] == [200] * len(pages), start
+@pytest.mark.parametrize("reader", ["anonymous", "stranger"])
+def test_no_route_leaks_a_private_marker(town: planted.Town, reader: str) -> None:
+    """A stranger is signed in, without any scope."""
+    client = Client()
+    if reader == "stranger":
+        client.force_login(accounts.stranger())
+    answers = planted.fetch_all_routes(client, town)
+    assert leaks(answers) == []
+    assert len(answers) < MAX_REQUESTS
+    opened = [each for each in town.references["s"] if planted.SHOWN in answers[f"/s/{each}/entries/"].text]
+    assert len(opened) == len(town.references["s"]) - 2, "all but the directory and the draft have public lines"
+    for start in ("f", "testimonies", "l", "b", "a", "c", "n"):
+        pages = [f"/{start}/{each}/" for each in town.references[start]]
+        assert [answers[page].status for page in pages] == [200] * len(pages), start
