@@ -31,11 +31,12 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from tests.journeys import emails
-from tests.journeys.crawler import INCOMPLETE, Crawler, get_view_name
+from tests.journeys.crawler import INCOMPLETE, MAX, Crawler, get_view_name
 from tests.journeys.links_helpers import sign_in
 
 Reader = tuple[User | None, list[str]]
 SIGN_IN = "account_login"
+FEW_PAGES = 3  # of each view, in CI
 
 
 def list_entry_urls() -> Iterator[str]:
@@ -134,22 +135,22 @@ def test_the_demo_has_every_situation_to_walk() -> None:
 
 @pytest.mark.usefixtures("demo", "db")
 @pytest.mark.parametrize(
-    "role",
+    ("role", "most"),
     [
-        pytest.param(
-            each, marks=[] if each in (visitor, coordinator, facilitator, crisis_room) else pytest.mark.exhaustive
-        )
-        for each in (*ROLES, facilitator, crisis_room, french_plan, belgian_plan)
+        *((each, FEW_PAGES) for each in (visitor, coordinator, facilitator, crisis_room)),
+        *(
+            pytest.param(each, MAX, marks=pytest.mark.exhaustive)
+            for each in (*ROLES, facilitator, crisis_room, french_plan, belgian_plan)
+        ),
     ],
-    ids=lambda role: role.__name__,
 )
-def test_no_link_and_no_button_is_dead(role: Callable[[], Reader]) -> None:
+def test_no_link_and_no_button_is_dead(role: Callable[[], Reader], most: int) -> None:
     user, own = role()
     client = Client(headers={"accept-language": "fr"}, raise_request_exception=False)
     if user is not None:
         client.force_login(user)
     entries = [] if role is facilitator else list_entry_urls()  # the coordinator's walk opens them as the same user
-    walk = Crawler(client, goes_on=lambda address: is_walked_by(role, address)).through([*own, *entries])
+    walk = Crawler(client, most, goes_on=lambda address: is_walked_by(role, address)).through([*own, *entries])
     assert len(walk.read) > 50
     assert walk.problems == []
 

@@ -13,6 +13,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
+from tests import tiers
 from tests.factories import contributions
 
 
@@ -33,7 +34,7 @@ def references(page: Page) -> list[str]:
     return [re.sub(r"^/f/([^/]+)/.*", r"\1", address) for address in addresses]
 
 
-@pytest.mark.parametrize("scripts", ["page", "page_without_scripts"])
+@pytest.mark.parametrize("scripts", tiers.sample(["page", "page_without_scripts"], ["page"]))
 def test_the_list_in_four_formats(scripts: str, request: pytest.FixtureRequest, bron: Territory) -> None:
     page: Page = request.getfixturevalue(scripts)
     page.goto(f"/t/{bron.slug}/list/?theme=manger")

@@ -1,6 +1,7 @@
 """The API matches its OpenAPI document, on requests that schemathesis generates from it."""
 
 import json
+import os
 
 import pytest
 import schemathesis
@@ -12,7 +13,7 @@ from boucle.commons.opendata.api import openapi_schema
 from tests.commons.opendata.api_helpers import SOUP, post
 from tests.factories import initiatives
 
-EXAMPLES = 12
+EXAMPLES = 12 if os.environ.get("ALL") else 4
 CHECKED = ("not_a_server_error", "status_code_conformance", "content_type_conformance", "response_schema_conformance")
 
 

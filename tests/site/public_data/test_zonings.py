@@ -111,8 +111,13 @@ ZONINGS = {
 }
 
 
-@pytest.mark.parametrize("dataset", ["floods", "ppr"])
-@pytest.mark.parametrize("kind", ZONINGS)
+@pytest.mark.parametrize(
+    ("dataset", "kind"),
+    [
+        *(("ppr", kind) for kind in ZONINGS),
+        *(pytest.param("floods", kind, marks=() if kind == "mixed" else pytest.mark.exhaustive) for kind in ZONINGS),
+    ],
+)
 def test_public_data_hands_a_zoning_to_the_zone_form(site, dataset, kind):
     site.upload(dataset, "a.zip", ZONINGS[kind])
     assert not Finding.objects.exists()

@@ -17,6 +17,7 @@ from boucle.together.workshops.models import Card, CardCounter, Participant
 from boucle.together.workshops.people import actions as people_actions
 from boucle.together.workshops.steps.actions import editing
 from boucle.together.workshops.steps.actions import workshop as steps_workshop
+from tests import tiers
 from tests.factories import workshops
 from tests.together.workshops.clients import join, press, read, read_pdf, send
 from tests.together.workshops.decisions_helpers import Room
@@ -161,7 +162,7 @@ def test_a_card_keeps_one_number_on_the_wall_the_phone_and_the_ballot() -> None:
     assert "3.Eau" in read_pdf(room.client, room.made, "ballots-3.pdf")
 
 
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("seed", tiers.sample(range(8), range(2)))
 def test_merging_rewording_or_going_back_never_lifts_an_objection(seed: int) -> None:
     rng, room = Random(seed), Room(people=4)
     objector = room.people[0]

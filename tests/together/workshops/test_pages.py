@@ -126,7 +126,12 @@ def test_only_the_facilitator_reaches_the_dashboard_and_the_files_before_the_end
 
 
 @pytest.mark.parametrize(
-    "chain", ["innovation", "models", "scenario", "focus", "creative", "research", "debrief", "free"]
+    "chain",
+    [
+        *("innovation", "models", "scenario", "focus", "creative", "research"),
+        # Every kind of step in these two is also in the first.
+        *(pytest.param(chain, marks=pytest.mark.exhaustive) for chain in ("debrief", "free")),
+    ],
 )
 def test_each_step_of_each_format_has_its_pages(chain: str, client: Client) -> None:
     made, user = workshops.workshop(chain)

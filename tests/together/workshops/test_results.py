@@ -19,6 +19,7 @@ from boucle.together.workshops.enums import ConsentAnswer
 from boucle.together.workshops.models import Card, Mark, Workshop
 from boucle.together.workshops.steps.actions import editing
 from boucle.together.workshops.steps.tallies import Count, Tally
+from tests import tiers
 from tests.factories import workshops
 from tests.renamed_models import load_apps_with_former_fields
 from tests.roles import read_page
@@ -77,7 +78,7 @@ def test_a_tie_is_settled_by_the_facilitator_and_a_closed_vote_stays_as_it_was(c
     assert [tally.dots for tally in workshops.result(made, 3).count.ranked] == [9, 2, 1, 1, 0, 0]
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", tiers.sample(range(3), [0]))
 def test_pages_and_files_agree_with_a_recount(seed: int, client: Client) -> None:
     rng = Random(seed)
     made, user = workshops.workshop("free")
