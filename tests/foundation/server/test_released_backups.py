@@ -1,7 +1,8 @@
 """Backups from earlier releases are restored, migrated and counted, whichever engine made them.
 
 `released/` holds one backup per release and engine, with some rows in every table. A release that changes the format
-adds its own.
+adds its own. CI restores each release on SQLite, and only the newest on PostgreSQL: a restore migrates an SQLite file
+whichever the engine, so PostgreSQL always receives the same schema. `make test-all` runs the rest.
 """
 
 import hashlib
@@ -83,6 +84,10 @@ VICTIMS = (
     "SELECT d.id, h.address, h.street, d.damage, d.team_id FROM recovery_door d JOIN cases_case h ON h.id = d.door_id",
 )
 ONCE = pytest.mark.only_on("sqlite", reason="uses its own SQLite files, whichever the engine")
+
+
+def exhaustive_on_postgresql(test):
+    return pytest.mark.exhaustive(test) if connection.vendor == "postgresql" else test
 
 
 @pytest.fixture(autouse=True)
@@ -239,8 +244,9 @@ def check_cases(*, had_cases: bool = False) -> None:
         transaction.set_rollback(True)
 
 
-def test_a_backup_of_the_first_release_is_restored_row_by_row(monkeypatch: pytest.MonkeyPatch) -> None:
-    """On SQLite and on PostgreSQL, the restored values are those of the backup."""
+@pytest.fixture
+def staged_rows(monkeypatch: pytest.MonkeyPatch) -> dict[str, list[Any]]:
+    """Filled during a restore, with the rows of the backup's migrated file."""
     staged: dict[str, list[Any]] = {}
     take_key = restore.restore_secret_key
 
@@ -250,11 +256,17 @@ def test_a_backup_of_the_first_release_is_restored_row_by_row(monkeypatch: pytes
         return take_key(key)
 
     monkeypatch.setattr(restore, "restore_secret_key", read_staged)
+    return staged
+
+
+@exhaustive_on_postgresql
+def test_a_backup_of_the_first_release_is_restored_row_by_row(staged_rows: dict[str, list[Any]]) -> None:
+    """On SQLite and on PostgreSQL, the restored values are those of the backup."""
     restored = restore.restore_backup(source=BY_SQLITE)
     check_restored(restored)
     assert min(restored.manifest["rows"].values()) > 0
     assert (restored.histories, restored.key) == (Contribution.objects.count(), "lacking")
-    assert dump_rows() == staged
+    assert dump_rows() == staged_rows
     Territory.objects.create(code="new", slug="new", name="New", level="commune")
 
 
@@ -313,6 +325,7 @@ def test_an_upgrade_brings_pending_items_to_the_attention_of_staff(tmp_path: Pat
             signal__is_sorted=False, signal__verification_level="reported", signal__ended_at=None
         )
         assert set(untouched.filter(room__situation__closed_at=None).values_list("is_unread", flat=True)) == {True}
+        check_evening()
 
 
 def read_schema(path: Path) -> list[str]:
@@ -322,21 +335,47 @@ def read_schema(path: Path) -> list[str]:
         return sorted(str(sql) for (sql,) in made)
 
 
+@pytest.mark.exhaustive  # CI restores the demo of the same release, and checks this evening after an upgrade
 def test_a_played_exercise_is_restored_with_its_log_still_append_only() -> None:
     check_restored(restore.restore_backup(source=EVENING))
+    check_evening()
+
+
+def check_evening() -> None:
     strike = Strike.objects.get()
     assert (strike.entry.text, strike.correction.text) == ("Niveau au pont : 3,10 m", "Niveau au pont : 3,70 m")
     assert bytes(strike.entry.files.get(name="niveaux.csv").content) == b"heure;niveau\n22:00;3,10\n"
     assert PublicAlert.objects.get().texts[0]["headline"] == "La Vesdre déborde, évitez la N61"
     assert list(SituationReport.objects.values_list("number", flat=True)) == [2, 1]
-    for model, change in ((LogEntry, {"text": "x"}), (Strike, {"reason": "x"}), (SituationReport, {"sentences": {}})):
-        with pytest.raises(DatabaseError), transaction.atomic():
-            model.objects.update(**change)
+    check_append_only(LogEntry, text="x")
+    check_append_only(Strike, reason="x")
+    check_append_only(SituationReport, sentences={})
+
+
+def check_append_only(model, **change) -> None:
+    with pytest.raises(DatabaseError), transaction.atomic():
+        model.objects.update(**change)
 
 
 @pytest.mark.shared
-@pytest.mark.parametrize("name", DEMOS)
-def test_the_whole_demo_of_each_release_is_restored(name: str, tmp_path: Path) -> None:
+@exhaustive_on_postgresql
+@pytest.mark.parametrize("name", DEMOS[:-1])
+def test_the_whole_demo_of_each_earlier_release_is_restored(name: str, tmp_path: Path) -> None:
+    restore_and_check_demo(name, tmp_path)
+
+
+@pytest.mark.shared
+def test_the_whole_demo_of_the_newest_release_is_restored_row_by_row(
+    staged_rows: dict[str, list[Any]], tmp_path: Path
+) -> None:
+    restore_and_check_demo(DEMOS[-1], tmp_path)
+    assert dump_rows() == staged_rows
+    check_append_only(LogEntry, text="x")
+    check_append_only(SituationReport, sentences={})
+    Territory.objects.create(code="new", slug="new", name="New", level="commune")
+
+
+def restore_and_check_demo(name: str, tmp_path: Path) -> None:
     folder = SHARED / "data" / "released"
     expected = json.loads((folder / f"{name}.counts.json").read_text(encoding="utf-8"))
     has_card_measures = DEMOS.index(name) >= DEMOS.index("demo-c0bb95c")
