@@ -76,7 +76,7 @@ def build_section_data(section: Section, **changes: Any) -> dict[str, Any]:
     """Form data for a new version of a section."""
     row = section.contribution
     last = row.transitions.order_by("-number").values_list("number", flat=True).first()
-    known = {"title": row.title, "text": row.text, "content": section.content, "review_months": section.review_months}
+    known = {"title": row.title, "text": row.text, "content": section.content}
     return {**known, "seen": last, "form_key": str(uuid.uuid4()), **changes}
 
 

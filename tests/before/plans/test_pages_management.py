@@ -160,7 +160,7 @@ def test_every_management_page_opens_for_a_plan_manager(plan: Plan) -> None:
 
 
 def new_section(**changes: Any) -> dict[str, Any]:
-    return {"title": "Eau potable", "text": "Le réservoir tient.", "content": "text", "review_months": 6, **changes}
+    return {"title": "Eau potable", "text": "Le réservoir tient.", "content": "text", **changes}
 
 
 def test_a_section_is_added_below_another_once(plan: Plan) -> None:
@@ -170,7 +170,7 @@ def test_a_section_is_added_below_another_once(plan: Plan) -> None:
     for _ in range(2):
         coordinator(plan).post(f"/plans/{plan.slug}/sections/new/", sent)
     made = Section.objects.get(contribution__title="Eau potable")
-    assert (made.parent, made.keeper, made.hazard, made.review_months) == (above, worker, "flood", 6)
+    assert (made.parent, made.keeper, made.hazard) == (above, worker, "flood")
     assert made.contribution.state == State.PROPOSED
 
 
@@ -179,7 +179,6 @@ def test_a_section_is_added_below_another_once(plan: Plan) -> None:
     [
         ({"title": ""}, "Indiquez le titre de la section."),
         ({"keeper": "personne@bron.example"}, "Aucun compte n’utilise l’adresse « personne@bron.example »"),
-        ({"review_months": 61}, "60"),
         ({"parent": "999999"}, "999999"),
     ],
 )

@@ -24,7 +24,7 @@ from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
-from tests import scenes
+from tests import html_forms, scenes
 from tests.factories import accounts, contributions, plan_pages, plans, search
 
 pytestmark = pytest.mark.django_db
@@ -250,8 +250,7 @@ def test_an_adopted_change_becomes_the_next_section_version_with_a_link(section:
     page = client.get(path)
     form = page.context["form"]
     assert form["text"].value() == plan_pages.OTHER_TEXT
-    sent = plan_pages.build_section_data(section, text=plan_pages.OTHER_TEXT, why=form["why"].value(), answer="Merci.")
-    client.post(path, sent)
+    assert html_forms.submit(client, page, "Intégrer au plan", answer="Merci.").status_code == 302
     note.refresh_from_db()
     section.contribution.refresh_from_db()
     assert (note.resolution, note.taken_into, section.contribution.text) == (
@@ -416,3 +415,12 @@ def test_a_note_does_not_reveal_the_text_of_an_archived_section(section: Section
     sections_actions.archive_section(section=section, user=plans.manager(section.plan))
     html = plan_pages.page(plan_pages.client_for(), path)
     assert ["Le réservoir tient" in html, section.contribution.title in html] == [False, False]
+
+
+def test_an_adopted_change_keeps_the_review_period_that_no_page_shows() -> None:
+    section = plans.section(review_months=6)
+    note = plan_pages.change(section)
+    client = plan_pages.client_for(plans.manager(section.plan))
+    html_forms.submit(client, f"/n/{note.contribution.reference}/take/", "Intégrer au plan")
+    section = Section.objects.get(pk=section.pk)
+    assert (section.contribution.text, section.review_months) == (plan_pages.OTHER_TEXT, 6)

@@ -9,7 +9,6 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from boucle.before.plans.enums import Hazard
 from boucle.before.plans.forms import MemberField
 from boucle.before.plans.models import Measure, Section
-from boucle.before.plans.sections.actions import SECTION_FIELDS
 from boucle.before.plans.sections.tree import PlanTree
 from boucle.before.town.enums import Content, Discipline
 from boucle.foundation.core.fields import LineField, TextField, textarea
@@ -19,8 +18,8 @@ from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Phase
 
-MAX_REVIEW_MONTHS = 60
-CONTENT_FIELDS = ("title", "text", *SECTION_FIELDS)
+SETTINGS_FIELDS = ("phase", "hazard", "discipline", "content", "holder", "evidence")
+CONTENT_FIELDS = ("title", "text", *SETTINGS_FIELDS)
 MINUTES_PER_MONTH = 43_200
 
 
@@ -65,7 +64,6 @@ class SectionForm(VersionedForm):
         max_length=500,
         required=False,
     )
-    review_months = forms.IntegerField(widget=forms.HiddenInput, min_value=1, max_value=MAX_REVIEW_MONTHS, initial=12)
     why = LineField(
         label=gettext_lazy("Reason for the change"),
         help_text=gettext_lazy("One sentence, published with the change. Do not name anyone."),
@@ -92,7 +90,7 @@ class AcceptNoteForm(SectionForm):
 
 
 def get_section_initial(contribution: Contribution, section: Section) -> dict[str, Any]:
-    own = {name: getattr(section, name) for name in SECTION_FIELDS}
+    own = {name: getattr(section, name) for name in SETTINGS_FIELDS}
     return {"title": contribution.title, "text": contribution.text, **own}
 
 
