@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.views.administrator import check_operator
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.shortcuts import clean_next_url
 from boucle.foundation.server import rules
@@ -64,12 +64,11 @@ def metrics(request: HttpRequest) -> HttpResponse:
 
 @member_view("GET", "POST")
 def status_page(request: MemberRequest) -> HttpResponse:
-    """Show coordinators the findings of `boucle doctor`; POST sends them a test email."""
+    """Show the findings of `boucle doctor`; POST sends the user a test email."""
     user = request.user
     if "restore_checked" in request.POST:
         return _confirm_restore(request)
-    if not accounts_queries.list_coordinated_territories(user).exists():
-        raise PermissionDenied(_("This page is for coordinators only."))
+    check_operator(request)
     if request.method == "POST":
         try:
             messages.success(request, mail_check.send_test_email(to=user.email, timeout=TEST_EMAIL_TIMEOUT_SECONDS))

@@ -4,7 +4,6 @@ from contextlib import suppress
 from typing import Any
 
 from django import forms
-from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -16,10 +15,12 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.views.administrator import check_operator
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import form_pages, phones
 from boucle.foundation.core.fields import PhoneField
 from boucle.foundation.core.forms import CommandForm
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.sms import backends, queries, rehearsals
 from boucle.foundation.sms.actions import outcome, receive, rehearse
 from boucle.foundation.sms.backends.base import ForgedWebhookError, GatewayError
@@ -67,11 +68,11 @@ def receive_webhook(request: HttpRequest, token: str) -> HttpResponse:
 
 @member_view("GET", "POST")
 def gateway_status(request: MemberRequest) -> HttpResponse:
-    """Show coordinators the state of SMS sending; POST sends a test, retries or lifts today's limit."""
+    """Show the state of SMS sending; POST sends a test, retries or lifts today's limit."""
+    check_operator(request)
     user = request.user
-    territory = accounts_queries.list_coordinated_territories(user).first()
-    if territory is None:
-        raise PermissionDenied(_("This page is for coordinators only."))
+    coordinated = accounts_queries.list_coordinated_territories(user).first()
+    territory = or_404(coordinated or Territory.objects.open().first())
     action = CommandForm.parse(request)["do"]
     form = TestSmsForm(
         request.POST if action == "test" else None, country=territory.country, initial={"number": user.phone}

@@ -4,16 +4,13 @@ from typing import Any
 
 from django.conf import settings
 from django.contrib import messages
-from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
-from boucle.foundation.accounts.views.administrator import administrator_required
+from boucle.foundation.accounts.views.administrator import administrator_required, check_operator
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import get_post_int
 from boucle.standby.journals import changes, comparison, queries
@@ -27,7 +24,8 @@ from boucle.standby.pairing.queries import describe_status
 @member_view("GET", "POST")
 def overview(request: MemberRequest) -> HttpResponse:
     """Show coordinators the standby laptop's state and conflicts. POST settles one, or receives a hand-back file."""
-    user = _get_coordinator(request)
+    check_operator(request)
+    user = request.user
     if request.method == "POST":
         try:
             messages.success(
@@ -42,13 +40,6 @@ def overview(request: MemberRequest) -> HttpResponse:
         "settled": [_build_conflict_context(each) for each in visible.exclude(settled_at=None)],
     }
     return render(request, "standby/overview.html", context)
-
-
-def _get_coordinator(request: HttpRequest) -> User:
-    user = current_user.get_member(request)
-    if not (user.is_staff or accounts_queries.list_coordinated_territories(user).exists()):
-        raise PermissionDenied(_("This page is for coordinators only."))
-    return user
 
 
 def _build_conflict_context(conflict: Conflict) -> dict[str, Any]:

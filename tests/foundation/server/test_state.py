@@ -4,9 +4,10 @@ import pytest
 from django.test import Client
 from pytest_django.fixtures import Settings
 
+from boucle.foundation.accounts.models import User
 from boucle.foundation.server.queries import diagnostics
 from config.translations import insert_no_break_spaces
-from tests.factories import accounts, territories
+from tests.factories import accounts, library, territories
 
 pytestmark = pytest.mark.django_db
 
@@ -19,6 +20,15 @@ def test_it_shows_what_the_doctor_finds_with_what_to_do() -> None:
     assert all(finding.what in page for finding in findings if finding.level != "ok")
     assert insert_no_break_spaces("Lancez : boucle territories load, puis boucle territories open CODE") in page
     assert "État du site" in client.get("/account/people/").content.decode()
+
+
+def test_an_administrator_who_coordinates_nothing_sees_it_and_the_state_of_sms() -> None:
+    library.place("Bron")
+    technician = accounts.user()
+    User.objects.filter(pk=technician.pk).update(is_staff=True)
+    client = Client()
+    client.force_login(technician)
+    assert [client.get(url).status_code for url in ("/state/", "/state/sms/")] == [200, 200]
 
 
 def test_others_do_not_see_it() -> None:

@@ -13,6 +13,7 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponseBase
 from django.utils.translation import gettext as _
 
+from boucle.foundation.accounts import queries
 from boucle.foundation.accounts.enums import Access
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -21,6 +22,12 @@ from boucle.foundation.core import clock
 MAX_SIGN_IN_AGE = timedelta(minutes=30)
 # Extra time to fill in a form that was opened before the sign-in became too old.
 TYPING_ALLOWANCE = timedelta(minutes=30)
+
+
+def check_operator(request: MemberRequest) -> None:
+    """Keep a page about the site's health to coordinators and administrators, who may coordinate nothing."""
+    if not (request.user.is_staff or queries.list_coordinated_territories(request.user).exists()):
+        raise PermissionDenied(_("This page is for coordinators only."))
 
 
 def check_administrator(request: HttpRequest) -> None:
