@@ -79,6 +79,7 @@ def _submit_subscription(form: SubscriptionForm) -> None:
     )
 
 
+@require_safe
 def subscription_pending(request: HttpRequest, slug: str) -> HttpResponse:
     """Ask the visitor to check their mailbox for the confirmation link."""
     territory = layout.get_served_territory_or_404(slug)

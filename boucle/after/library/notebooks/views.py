@@ -130,6 +130,7 @@ def open_kit(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 
 @never_cache
+@require_safe
 def parents_space(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Go to the help directory, filtered for parents."""
     place = get_object_or_404(Territory, slug=slug)

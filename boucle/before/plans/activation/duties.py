@@ -3,6 +3,8 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from django.db.models import QuerySet
+
 from boucle.before.plans.activation import queries
 from boucle.before.plans.models import Measure, Recipient
 from boucle.foundation.core.text import fold
@@ -22,6 +24,13 @@ def list_role_cards(situation_id: int) -> list[RoleCard]:
         if measure.is_standing:
             cards.setdefault(fold(measure.role), RoleCard(measure.role, [])).duties.append(measure)
     return list(cards.values())
+
+
+def select_planned_roles(situation_id: int) -> QuerySet[Measure, str]:
+    """Select the roles that have a pack in the activated plan. A task may also be given to a team or a made-up role."""
+    measures = Measure.objects.filter(queries.ACTIVE_MEASURES)
+    in_plan = measures.filter(section__plan__scenarios__activations__situation=situation_id)
+    return in_plan.order_by().values_list("role", flat=True).distinct()
 
 
 def select_cards(cards: Iterable[RoleCard], roles: Iterable[str]) -> list[RoleCard]:

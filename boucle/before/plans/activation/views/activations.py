@@ -99,6 +99,7 @@ def _build_live_board_context(
         "now": shown.now,
         "lede": _format_board_summary(shown),
         "unreached": board.find_unreached_roles(shown, people) if shows_calls else [],
+        "planned_roles": duties.select_planned_roles(situation.pk),
         "to_call": [each for each in people if each.needs_call and (not role or role in each.roles)],
         "others": [] if role else [each for each in people if not each.needs_call],
         "roll_call": board.count_roll_call(people),

@@ -78,6 +78,7 @@ def _describe_shelters(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]
     return {
         "shelters": shelters,
         "readable": readable,
+        "editable": [each for each in readable if each.room_id == room.pk or rules.can_operate(each.room, ctx.user)],
         "exposed": list(filter(hazards.find, shelters)),
         **_search(SearchForm(post if "query" in post else None), readable, ctx),
     }
