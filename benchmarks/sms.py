@@ -3,6 +3,7 @@
 python -m benchmarks.sms [number of subscribers]
 
 It then kills a worker in the middle of a smaller alert, and checks that the next one skips nobody.
+Last, it times an alert to a small town at the rate that Boucle uses for OVHcloud unless it is given another.
 """
 
 import os
@@ -20,7 +21,7 @@ from benchmarks import figures, ground
 RATE, LATENCY_SECONDS = 100, 0.1  # of the gateway: messages a second, and the time that it takes to answer
 SAMPLE_SECONDS = 20
 MAX_QUEUE_SECONDS, MAX_FIRST_SECONDS, MIN_RATE_SHARE, MAX_GROWTH_MIB, MAX_CALL_OUT_SECONDS = 10, 2, 0.8, 32, 2
-KILLED_ALERT_SIZE = 3000
+KILLED_ALERT_SIZE, TOWN_SIZE = 3000, 1000
 CALL_OUT_NUMBER = "+33639989999"
 
 
@@ -41,6 +42,11 @@ def main() -> None:
         os.environ["BOUCLE_SMS_RATE"] = str(RATE * 60)
         _measure_alert(crew, gateway, count)
         _measure_killed_worker(crew, gateway)
+    with gateways.serve("ovh") as gateway:
+        gateway.latency = LATENCY_SECONDS
+        os.environ.update({f"BOUCLE_{name}": str(value) for name, value in gateway.settings.items()})
+        del os.environ["BOUCLE_SMS_RATE"]
+        _measure_default_rate(crew, gateway)
 
 
 def seed_subscribers(crew: Any, count: int) -> None:
@@ -119,11 +125,9 @@ def _measure_alert(crew: Any, gateway: Any, count: int) -> None:
 
 
 def _measure_killed_worker(crew: Any, gateway: Any) -> None:
-    from boucle.during.crisis.models import AlertSubscriber
     from boucle.foundation.sms import queries
 
-    kept = list(AlertSubscriber.objects.values_list("pk", "destination")[:KILLED_ALERT_SIZE])
-    AlertSubscriber.objects.filter(pk__gt=kept[-1][0]).update(confirmed_at=None)
+    kept = _keep_subscribers(KILLED_ALERT_SIZE)
     time.sleep(1)  # requests of the previous worker
     gateway.sent.clear()
     publish_alert(crew)
@@ -132,9 +136,32 @@ def _measure_killed_worker(crew: Any, gateway: Any) -> None:
     with _run_worker():
         wait_for(lambda: not queries.select_queued().exists())
     numbers = [number for number, _text in gateway.sent]
-    skipped = len({number for _pk, number in kept} - set(numbers))
+    skipped = len(kept - set(numbers))
     figures.report(f"of {len(kept):,}, skipped after a kill", skipped, at_most=0)
     figures.report("sent twice", len(numbers) - len(set(numbers)))
+
+
+def _measure_default_rate(crew: Any, gateway: Any) -> None:
+    from boucle.foundation.sms.backends.base import Backend
+
+    kept = _keep_subscribers(TOWN_SIZE)
+    with _run_worker() as worker:
+        wait_until_idle(worker.pid)
+        started = time.monotonic()
+        publish_alert(crew)
+        wait_for(lambda: kept <= {number for number, _text in gateway.sent}, seconds=600)
+    seconds, limit = gateway.times[-1] - started, len(kept) / Backend.default_rate
+    name = f"{len(gateway.sent):,} people texted at OVHcloud's default rate"
+    figures.report(name, seconds, "s", baseline=limit, at_most=1 / MIN_RATE_SHARE, relative=True)
+
+
+def _keep_subscribers(count: int) -> set[str]:
+    """Unsubscribe all but the first subscribers, and return their numbers."""
+    from boucle.during.crisis.models import AlertSubscriber
+
+    kept = dict(AlertSubscriber.objects.order_by("pk").values_list("pk", "destination")[:count])
+    AlertSubscriber.objects.filter(pk__gt=max(kept)).update(confirmed_at=None)
+    return set(kept.values())
 
 
 if __name__ == "__main__":
