@@ -13,8 +13,6 @@ from django.http import HttpResponse
 from django.test import Client, RequestFactory
 from lxml import html
 
-from tests.html_forms import find_form, read_form
-
 CONTENT_HEADERS = ("CONTENT_TYPE", "CONTENT_LENGTH")
 
 
@@ -80,10 +78,6 @@ class Visitor(RequestFactory):
         links = html.fromstring(page.text).xpath("//a[contains(normalize-space(), $label)]/@href", label=label)
         assert links, f"{page.path} has no link “{label}”"
         return self.get(urljoin(page.path, links[0]))
-
-    def submit(self, page, field, **answers):
-        """Send the form that has this field, with its own values and these answers."""
-        return self.post(find_form(page, field).action or page.url, read_form(page, field) | answers)
 
     def press(self, path, **fields):
         """Post a button's fields, with the visitor's CSRF token."""

@@ -2,16 +2,20 @@
 
 from dataclasses import dataclass
 from datetime import timedelta
-from urllib.parse import urldefrag, urljoin
+from urllib.parse import urldefrag, urljoin, urlsplit
 
 from lxml import html
 
 from boucle.foundation.core import clock
 
-BUTTON = ".//button[@name=$name]"
 CONTROLS = "self::input or self::select or self::textarea or self::button"
 ENABLED = "not(@disabled) and not(ancestor::fieldset[@disabled])"
 READING_TIME = timedelta(seconds=10)  # a public form that comes back at once is taken for a robot's
+BOXES = {"checkbox", "radio"}
+
+
+class NotOfferedError(AssertionError):
+    """A test tried to send what its page does not offer."""
 
 
 @dataclass(frozen=True)
@@ -48,6 +52,20 @@ class Form:
             data.setdefault(button.get("name"), []).append(button.get("value", ""))
         return data
 
+    def fill(self, button, typed):
+        """Return what a browser sends once these values are typed, or raise `NotOfferedError`."""
+        data = self.read(button)
+        for name, value in typed.items():
+            fields = [field for field in self.fields if field.get("name") == name]
+            if button.get("name") == name and button.get("value", "") == str(value):
+                continue
+            if not fields:
+                raise NotOfferedError(f"has no field or button for {name}={value!r}")
+            if get_type(fields[0]) == "file" and self.node.get("enctype") != "multipart/form-data":
+                raise NotOfferedError(f"cannot send the file “{name}” without an enctype")
+            data[name] = _enter(fields, value)
+        return {name: values for name, values in data.items() if values}
+
     def get_method(self, button=None):
         return _get_attribute(self.node, button, "method", "get").upper()
 
@@ -55,17 +73,27 @@ class Form:
         return urldefrag(urljoin(self.page_url, _get_attribute(self.node, button, "action", ""))).url
 
 
-def submit(client, page, button="", /, *, follow=False, **typed):
-    """Submit a form of `page`, a response or a URL, with the values that it shows and those that are `typed`.
+def submit(client, page, button="", /, *, follow=False, headers=None, **typed):
+    """Submit a form with the values that it shows and those that are `typed`, and return the response.
 
-    The form is the first that has all the typed fields and, if `button` is given, a button with these words.
+    `page` is a URL, a response or one `Form`. `button` is some of a button's words, or the path to which it posts.
+    Without it, the form's first button is pressed, and only one form may fit.
+
+    A typed name is a field's or a button's. A choice, a button or a hidden field takes only a value that the page
+    offers, so `do="erase"` also picks the form. A list gives several values, and `True` ticks every box of a name.
     """
     page = open_page(client, page) if isinstance(page, str) else page
-    for form in list_forms(page):
-        pressed = next((each for each in form.buttons if normalize(button) in get_text(each)), None)
-        if pressed is not None and set(typed) <= {field.get("name") for field in form.fields}:
-            return client.post(form.get_action(pressed), form.read(pressed) | typed, follow=follow)
-    raise AssertionError(f"no form has the button “{button}” and the fields {sorted(typed)}")
+    form, pressed, data = _choose([page] if isinstance(page, Form) else list_forms(page), button, typed)
+    options = {"headers": headers} | ({"follow": True} if follow else {})  # only Django's client takes `follow`
+    if form.get_method(pressed) == "GET":
+        return client.get(form.get_action(pressed).partition("?")[0], data, **options)
+    return client.post(form.get_action(pressed), data, **options)
+
+
+def read_form(page, name):
+    """Return the values shown by the one form that has a field of this name."""
+    [form] = [form for form in list_forms(page) if any(field.get("name") == name for field in form.fields)]
+    return form.read()
 
 
 def open_page(client, url):
@@ -74,7 +102,10 @@ def open_page(client, url):
 
 
 def list_forms(response):
-    return [Form(node, response.wsgi_request.get_full_path()) for node in html.fromstring(response.text).forms]
+    """Take a response of Django's client, of a `Visitor` or of `requests`."""
+    url = response.wsgi_request.get_full_path() if hasattr(response, "wsgi_request") else response.url
+    assert response.text, f"{url} answered {response.status_code} without a page"
+    return [Form(node, url) for node in html.fromstring(response.text).forms]
 
 
 def get_type(control):
@@ -89,6 +120,60 @@ def get_text(node):
 
 def normalize(words):
     return " ".join(words.split())
+
+
+def _choose(forms, words, typed):
+    """Return the form, the button and the data of the submission that is asked for."""
+    fitting, refusals = [], []
+    for form in forms:
+        for button in (each for each in form.buttons if _is_named(form, each, words)):
+            label = f"“{get_text(button)}” ({form.get_action(button)})"
+            try:
+                fitting.append((label, (form, button, form.fill(button, typed))))
+                break
+            except NotOfferedError as error:
+                refusals.append(f"{label} {error}")
+    if not fitting:
+        buttons = [get_text(button) for form in forms for button in form.buttons]
+        raise NotOfferedError("\n".join(["No form fits:", *refusals]) if refusals else f"No “{words}” among {buttons}")
+    assert words or len(fitting) == 1, f"Several forms fit, so name a button: {[label for label, _ in fitting]}"
+    return fitting[0][1]
+
+
+def _is_named(form, button, words):
+    if words.startswith("/"):
+        return urlsplit(form.get_action(button)).path == words
+    return normalize(words) in get_text(button)
+
+
+def _enter(fields, value):
+    """Return what the fields of one name send once `value` is typed or chosen in them."""
+    name, kinds = fields[0].get("name"), {get_type(field) for field in fields}
+    values = list(value) if isinstance(value, list | tuple) else [value]
+    is_multiple = "checkbox" in kinds or "multiple" in fields[0].attrib
+    if len(values) > (1 if "radio" in kinds else len(fields)) and not is_multiple:
+        raise NotOfferedError(f"takes fewer values for “{name}” than {value!r}")
+    if any(_is_free(field) for field in fields):
+        return values
+    shown = [each for field in fields for each in _list_values(field)]
+    offered = [each for field in fields for each in _list_options(field)]
+    if kinds & BOXES and (value is False or value == ""):
+        values = []
+    chosen = offered if value is True and "checkbox" in kinds else [str(each) for each in values]
+    if not set(chosen) <= set(offered) or (shown and not chosen and not is_multiple):
+        raise NotOfferedError(f"offers {offered} for “{name}”, not {value!r}")
+    hidden = [field.get("value", "") for field in fields if get_type(field) == "hidden"]
+    return hidden + [each for each in chosen if each not in hidden]
+
+
+def _is_free(field):
+    return get_type(field) not in {"select", "hidden", *BOXES} and "readonly" not in field.attrib
+
+
+def _list_options(field):
+    if field.tag == "select":
+        return [option.get("value", option.text_content()) for option in field.xpath(".//option[not(@disabled)]")]
+    return [field.get("value", "on")] if get_type(field) in BOXES else _list_values(field)
 
 
 def _get_attribute(form, button, name, default):
@@ -112,23 +197,3 @@ def _list_values(field):
             return []
         case _:
             return [field.get("value", "")]
-
-
-def find_form(response, field):
-    """Return the one form that has a field or a button of this name."""
-    forms = html.fromstring(response.text).forms
-    [form] = [each for each in forms if field in each.inputs] or [
-        each for each in forms if each.xpath(BUTTON, name=field)
-    ]
-    return form
-
-
-def read_form(response, field, tick=""):
-    """Return the data of the form that has this field, with the checkboxes named `tick` ticked."""
-    form = find_form(response, field)
-    data = {}
-    for name, value in form.form_values():
-        data.setdefault(name, []).append(value)
-    for select in form.xpath(".//select[not(.//option[@selected])]"):
-        data[select.name] = select.value_options[:1]
-    return data | ({tick: form.xpath(f".//input[@name='{tick}']/@value")} if tick else {})

@@ -1,14 +1,14 @@
 """Drive the page that all imports share."""
 
-from tests.html_forms import read_form
+from tests.html_forms import submit
 
 
 def confirm(client, preview, **changes):
-    return client.post(preview.request["PATH_INFO"], read_form(preview, "layout") | {"go": "1"} | changes)
+    return submit(client, preview, go=1, **changes)
 
 
 def undo(client, report):
-    return client.post(report.request["PATH_INFO"], read_form(report, "undo"), follow=True)
+    return submit(client, report, undo=report.context["undo_token"], follow=True)
 
 
 def count(page):

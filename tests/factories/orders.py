@@ -5,12 +5,7 @@ from urllib.parse import urlsplit
 from django.urls import resolve, reverse
 
 from boucle.during.crisis.models import PublicAlert
-
-
-def _read_form(client, url):
-    """Return what a browser would send if nothing were changed."""
-    values = {each.name: each.value() for each in client.get(url).context["form"]}
-    return {name: value for name, value in values.items() if value not in (None, False)}
+from tests.html_forms import submit
 
 
 def _find_alert(response):
@@ -20,11 +15,14 @@ def _find_alert(response):
 
 
 def draft_order(client, room, *, zone=None, route="give_order", **fields):
+    """A doubtful street is questioned on the next page, which gets the fields named `street_…`."""
     url = (
         reverse("crisis:change_order", args=[room.pk, zone.pk]) if zone else reverse(f"crisis:{route}", args=[room.pk])
     )
     defaults = {} if zone else {"event": "fire", "to": "streets"}
-    return _find_alert(client.post(url, _read_form(client, url) | defaults | fields))
+    answers = {name: fields.pop(name) for name in list(fields) if name.startswith("street_")}
+    page = submit(client, client.get(url), **defaults | fields)
+    return _find_alert(submit(client, page, **answers) if answers else page)
 
 
 def approve(client, draft):
@@ -41,7 +39,7 @@ def give_order(client, room, **fields):
 
 def draft_return(client, zone, streets=None):
     url = reverse("crisis:end_order", args=[zone.room_id, zone.pk])
-    return _find_alert(client.post(url, _read_form(client, url) | ({"streets": streets} if streets else {})))
+    return _find_alert(submit(client, client.get(url), url, **({"streets": streets} if streets else {})))
 
 
 def order_return(client, zone, streets=None):

@@ -7,7 +7,6 @@ from boucle.after.recovery.actions import declarations, recoveries
 from boucle.during.crisis.workspace.actions.closure import close_situation
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.enums import Nature
-from tests.html_forms import read_form
 
 START = datetime(2026, 3, 10, 6, tzinfo=UTC)
 ANSWERS = {"name": "Léa Modèle", "street": "2 rue des Tilleuls", "damage": "damaged", "lodging": "home"}
@@ -29,10 +28,6 @@ def start_early(situation, user):
     dates = {"starts_at": START, "ends_at": START + timedelta(days=2)}
     commune = situation.territory
     return recoveries.start_recovery(situation=situation, commune=commune, user=user, phenomena=["flood"], **dates)
-
-
-def submit(client, url, field, **changes):
-    return client.post(url, dict(read_form(client.get(url), field)) | changes)
 
 
 def file(recovery, user=None, **values):

@@ -9,7 +9,7 @@ from collections import Counter, deque
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Any
-from urllib.parse import parse_qs, urldefrag, urljoin, urlsplit
+from urllib.parse import parse_qs, urldefrag, urlencode, urljoin, urlsplit
 
 from django.conf import settings
 from django.core.cache import cache
@@ -18,6 +18,7 @@ from django.test import Client
 from django.urls import Resolver404, resolve
 from lxml import html
 
+from tests.html_forms import Form, get_type
 from tests.journeys import files
 
 MAX = 8  # pages of one kind
@@ -100,11 +101,12 @@ class Crawler:
         view = get_view_name(address)
         for link in page.xpath("//a[@href]"):
             self.take(Step(address, get_text(link), ""), urljoin(address, link.get("href")), view)
-        for form in page.forms:
-            if form.method == "POST":
+        for form in (Form(node, address) for node in page.forms):
+            if form.get_method() == "POST":
                 self.press(address, view, form)
             else:
-                self.take(Step(address, "(search)", ""), build_get_url(address, form), view)
+                url = f"{form.get_action().partition('?')[0]}?{urlencode(form.read(), doseq=True)}"
+                self.take(Step(address, "(search)", ""), url, view)
 
     def take(self, step: Step, address: str, source: str) -> None:
         """Puts a link on the way, unless enough of its kind were followed."""
@@ -121,26 +123,21 @@ class Crawler:
         self.opened[target] += is_new
         self.waiting.append(Step(step.page, step.words, address))
 
-    def press(self, address: str, view: str, form: Any) -> None:
+    def press(self, address: str, view: str, form: Form) -> None:
         """Sends a form as it stands, by each of its buttons; nothing stays of it."""
-        for button in form.xpath(".//button[not(@type='button')] | .//input[@type='submit'][not(@disabled)]") or [None]:
-            action = urljoin(address, (button is not None and button.get("formaction")) or form.get("action") or "")
-            asked = urldefrag(action)[0]
+        for button in form.buttons or [None]:
+            asked = form.get_action(button)
             name, value = (button.get("name"), button.get("value", "")) if button is not None else (None, "")
             kind = (view, get_view_name(asked), name or "", value if name and not value.isdigit() else "")
             if kind in self.pressed:
                 continue
             self.pressed.add(kind)
-            data = [*form.form_values(), *required(form), *([(name, value)] if name else [])]
-            status = self.send(asked, data)
+            status = self.send(asked, choose_required(form) | form.read(button))
             if status not in ANSWERED | INCOMPLETE:
                 words = get_text(button) if button is not None else "(no button)"
                 self.problems.append(f"{status} when pressed: {Step(address, words, asked)}")
 
-    def send(self, address: str, data: list[tuple[str, str]]) -> int:
-        fields: dict[str, list[str]] = {}
-        for name, value in data:
-            fields.setdefault(name, []).append(value)
+    def send(self, address: str, fields: dict[str, list[str]]) -> int:
         kept = self.client.cookies.copy()
         with transaction.atomic():
             status: int = self.client.post(address, fields).status_code
@@ -168,18 +165,7 @@ def get_text(node: Any) -> str:
     return " ".join(node.text_content().split())[:60]
 
 
-def required(form: Any) -> list[tuple[str, str]]:
+def choose_required(form: Form) -> dict[str, list[str]]:
     """The first of the choices without which a browser sends nothing."""
-    chosen = set(form.xpath(".//input[@type='radio' and @checked]/@name"))
-    found: dict[str, str] = {}
-    for choice in form.xpath(".//input[@type='radio' and @required]"):
-        if choice.name not in chosen:
-            found.setdefault(choice.name, choice.get("value"))
-    return list(found.items())
-
-
-def build_get_url(address: str, form: Any) -> str:
-    """Return the URL of a GET form submitted unchanged."""
-    from urllib.parse import urlencode
-
-    return urljoin(address, form.get("action") or "").partition("?")[0] + "?" + urlencode(list(form.form_values()))
+    radios = [each for each in form.fields if get_type(each) == "radio" and "required" in each.attrib]
+    return {each.name: [each.get("value")] for each in reversed(radios)}

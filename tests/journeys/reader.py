@@ -11,6 +11,7 @@ from django.test import Client
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.messages import jobs
+from tests.html_forms import submit
 
 ADDRESS = re.compile(r"https?://\S+")
 
@@ -23,6 +24,7 @@ class Reader:
         if user is not None:
             self.client.force_login(user)
         self.page: Any = None
+        self.response: Any = None
         self.text, self.address = "", ""
 
     def open(self, path: str) -> "Reader":
@@ -34,7 +36,7 @@ class Reader:
             self.address += "?" + answer.request["QUERY_STRING"]
         assert answer.status_code == 200, (answer.status_code, answer.request["PATH_INFO"], list_form_errors(answer))
         if answer["Content-Type"].startswith("text/html"):
-            self.page = lxml.html.fromstring(answer.content.decode())
+            self.response, self.page = answer, lxml.html.fromstring(answer.text)
             self.text = normalize_spaces(self.page.text_content())
         return self
 
@@ -45,24 +47,7 @@ class Reader:
         return self.open(links[0].get("href"))
 
     def press(self, button_says: str, /, **typed: Any) -> "Reader":
-        """The first button that says these words, with what its form holds and what is typed."""
-        forms = [
-            (form, button)
-            for form in self.page.forms
-            for button in form.iter("button")
-            if contains_text(button, button_says)
-        ]
-        assert forms, (
-            f"no button says “{button_says}”: {[button.text_content() for button in self.page.iter('button')]}"
-        )
-        form, button = forms[0]
-        unknown = set(typed) - set(form.fields.keys())
-        assert not unknown, f"the form does not ask for {unknown}"
-        held = dict(form.form_values())
-        if button.get("name"):
-            held[button.get("name")] = button.get("value", "")
-        path = form.get("action") or self.address
-        return self.read(self.client.post(path, {**held, **typed}, follow=True))
+        return self.read(submit(self.client, self.response, button_says, follow=True, **typed))
 
     def choices(self, name: str) -> list[str]:
         """What a list of the page offers."""

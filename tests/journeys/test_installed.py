@@ -10,7 +10,6 @@ import sys
 import time
 import venv
 from collections.abc import Iterator
-from html import unescape
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +18,7 @@ import requests
 
 from benchmarks.bad_week_mail import MailServer
 from tests import databases
+from tests.html_forms import submit
 from tests.journeys.installed_helpers import TAKEN
 
 pytestmark = pytest.mark.slow
@@ -107,18 +107,11 @@ def wait_for(ask: Any, log: Path) -> Any:
     raise AssertionError(log.read_text())
 
 
-def hidden(page: str) -> dict[str, str]:
-    """The hidden fields of a page's forms."""
-    inputs = re.findall(r"<input[^>]*type=\"hidden\"[^>]*>", page)
-    pairs = [(re.search(r'name="([^"]*)"', each), re.search(r'value="([^"]*)"', each)) for each in inputs]
-    return {name[1]: unescape(value[1]) for name, value in pairs if name and value}
-
-
 def send(browser: requests.Session, address: str, **typed: str) -> str:
     """Opens a page, fills its form in and sends it."""
     page = browser.get(address)
     assert page.status_code == 200, page.text
-    answer = browser.post(page.url, data=hidden(page.text) | typed, headers={"Referer": page.url})
+    answer = submit(browser, page, headers={"Referer": page.url}, **typed)
     assert answer.status_code == 200, answer.text
     return answer.text
 
@@ -134,8 +127,9 @@ def test_the_installed_package_does_the_main_job_in_french(link: str, mail: Mail
     typed = {"title": "Soupe chaude, salle des fêtes", "theme": "manger", "text": "À midi.", "commune": "Limoges"}
     given = resident.get(f"{origin}/t/limoges/propose/")
     time.sleep(3)  # nobody fills a form in faster
-    sent = {**hidden(given.text), **typed, "email": "moi@soupe.example", "consent": "on"}
-    thanks = resident.post(given.url, data=sent, headers={"Referer": given.url}).text
+    thanks = submit(
+        resident, given, headers={"Referer": given.url}, **typed, email="moi@soupe.example", consent="on"
+    ).text
     assert "Merci, nous avons bien reçu votre fiche" in thanks
     wait_for(lambda: "moi" in mail.arrived, tmp_path / "log")
 
@@ -143,9 +137,7 @@ def test_the_installed_package_does_the_main_job_in_french(link: str, mail: Mail
     reference = re.search(r"/moderation/([0-9A-Z]{7})/", queue)
     assert reference is not None and "À traiter" in queue
     item = coordinator.get(f"{origin}/moderation/{reference[1]}/")
-    decided = hidden(item.text) | {"verb": "publish"}
-    address = f"{origin}/moderation/{reference[1]}/decide/"
-    assert coordinator.post(address, data=decided, headers={"Referer": item.url}).status_code == 200
+    assert submit(coordinator, item, headers={"Referer": item.url}, verb="publish").status_code == 200
 
     listed = f"{origin}/t/limoges/list/"
     wait_for(lambda: typed["title"] in resident.get(listed).text, tmp_path / "log")

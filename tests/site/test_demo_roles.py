@@ -10,6 +10,7 @@ from boucle.demo import liege_basin, roles, seed, tour
 from boucle.demo.villeurbanne import context
 from boucle.foundation.accounts.models import User
 from boucle.together.consultations.models import Consultation
+from tests.html_forms import submit
 from tests.roles import read_page
 
 pytestmark = pytest.mark.usefixtures("demo", "db")
@@ -61,18 +62,12 @@ def test_each_stop_of_the_tour_is_one_click_away_and_leads_back(visitor: Client,
     assert hint.text.startswith(f"{number}/7") and hint.get("link")["href"] == "/"
 
 
-def press(client: Client, page, label: str):
-    """Press a button of the tour's banner, which has no CSRF token."""
-    button = read_page(page).get("region", "Visite guidée").get("button", label)
-    data = {button["name"]: button["value"]}
-    return client.post(button["formaction"], data, headers={"origin": "http://testserver"}, follow=True)
-
-
 def test_next_and_previous_walk_the_tour_in_the_role_of_each_stop(visitor: Client) -> None:
     page = visitor.get(tour.find_stop_url("1", roles.find_flood()))
     for label, numbers in (("Suivant", "234567"), ("Précédent", "654321")):
         for number in numbers:
-            page = press(visitor, page, label)
+            assert read_page(page).get("region", "Visite guidée").get("button", label)
+            page = submit(visitor, page, label, headers={"origin": "http://testserver"}, follow=True)  # no CSRF token
             assert page.wsgi_request.GET["tour"] == number
             assert page.wsgi_request.user.is_authenticated == (tour.STOPS[number].role != "resident")
         assert label not in read_page(page).get("region", "Visite guidée").text

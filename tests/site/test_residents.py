@@ -16,6 +16,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.territories import actions as territories_actions
 from tests.factories import accounts, contributions, situations
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.django_db
 
@@ -88,9 +89,9 @@ def test_the_list_and_its_leaflet_give_the_phone_number(client, place, monkeypat
 def test_closed_today_shows_until_midnight_or_until_it_is_handled(client, place):
     row = publish(place)
     url = f"/f/{row.reference}/"
-    form = client.get(f"{url}report/?closed=1").context["form"]
+    page = client.get(f"{url}report/?closed=1")
     with clock.freeze(clock.now() + timedelta(seconds=20)):
-        client.post(f"{url}report/", {field.name: field.value() for field in form if field.value()})
+        submit(client, page, f"{url}report/")
         assert "trouvé fermé" in client.get(url).text
         with clock.freeze(clock.now() + timedelta(days=1)):
             assert "trouvé fermé" not in client.get(url).text

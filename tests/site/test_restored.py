@@ -27,6 +27,7 @@ from tests.during.crisis.orders.public_orders import ask, end, give, post, read
 from tests.during.crisis.people import town
 from tests.factories import rooms, territories
 from tests.foundation.personal_data import canary
+from tests.html_forms import Form, submit
 
 COURT, GRIMAUD, TILLEULS = "Chemin de la Court", "Route de Grimaud", "Rue des Tilleuls"
 MAY_BE_LOST = "peut-être perdue"
@@ -79,7 +80,7 @@ def test_each_staff_page_has_one_notice_whose_button_ends_the_doubt(crew):
     board = reverse("crisis:board", args=[crew.room.pk])
     for url in ("/account/", "/rooms/", board, f"{board}?part=1"):
         [form] = html.fromstring(client.get(url, follow=True).text).xpath("//*[@id='restored']//form")
-    assert client.post(form.action, dict(form.form_values())).url == board
+    assert submit(client, Form(form, url)).url == board
     assert 'id="restored"' not in client.get(board).text
 
 

@@ -13,6 +13,7 @@ from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.personal_data.models import PendingErasure
 from boucle.foundation.sms.models import OutgoingSms
 from tests.foundation.personal_data import canary
+from tests.html_forms import submit
 from tests.town import checks, doors, states
 from tests.town.ledger import CASUALTY, RESCUE, SAFE, TRANSPORT, Ledger, Resident
 
@@ -51,7 +52,7 @@ def order_return(ledger: Ledger) -> None:
 def start_recovery(ledger: Ledger) -> None:
     ledger.town.note("Staff start the recovery.")
     form = ledger.secretary.get(reverse("recovery:start", args=[ledger.crisis.pk]))
-    page = ledger.secretary.submit(form, "phenomena", phenomena=["flood"])
+    page = submit(ledger.secretary, form, phenomena=["flood"])
     assert page.status_code == 200, checks.read_text(page)
     for each in ledger.residents:
         each.has_file = each.is_sheltered or each.is_homeless
@@ -63,7 +64,7 @@ def declare_damage(ledger: Ledger, resident: Resident) -> None:
     form = visitor.get(f"{ledger.crisis.recoveries.get().public_path}declare/")
     who = {"name": resident.name, "phone": resident.phone, "street": f"{resident.house.street} {resident.house.number}"}
     lodging = "shelter" if resident.is_sheltered else "relatives"
-    assert visitor.submit(form, "damage", damage="damaged", lodging=lodging, **who).status_code == 200
+    assert submit(visitor, form, damage="damaged", lodging=lodging, **who).status_code == 200
     resident.has_file = resident.has_damage = True
 
 
@@ -72,7 +73,7 @@ def rehouse_everybody(ledger: Ledger) -> None:
     for resident in (each for each in ledger.residents if each.is_sheltered):
         ledger.town.note(f"Staff rehouse {resident.name}.")
         [path] = {path for name, path in rows if name == resident.name}
-        ledger.secretary.submit(ledger.secretary.get(path), "lodging", lodging="temporary")
+        submit(ledger.secretary, ledger.secretary.get(path), lodging="temporary")
         resident.is_sheltered = False
 
 
@@ -114,7 +115,7 @@ def check_erased(resident: Resident) -> None:
 
 def _record(ledger: Ledger, resident: Resident, status: str) -> None:
     ledger.town.note(f"Staff write on the page of {resident.name}: {status}.")
-    ledger.secretary.submit(states.open_case(ledger, resident), "note", status=status)
+    submit(ledger.secretary, states.open_case(ledger, resident), status=status)
 
 
 def _open_files(ledger: Ledger, tab: str):

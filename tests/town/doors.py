@@ -3,7 +3,6 @@
 from uuid import uuid4
 
 from django.urls import reverse
-from lxml import html
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts.subscribers.actions import dispatch
@@ -11,6 +10,7 @@ from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.people.actions import mentions
 from boucle.foundation.sms.models import OutgoingSms
 from tests.factories import address_towns, addresses, spellings
+from tests.html_forms import submit
 from tests.town import checks, staff, world
 from tests.town.ledger import BELGIAN_STREETS, FRENCH_STREETS, NUMBERS, Ledger, Order, Resident
 
@@ -77,7 +77,7 @@ def register(ledger: Ledger, resident: Resident) -> None:
 def ask_for_transport(ledger: Ledger, resident: Resident) -> None:
     visitor = ledger.town.front.open()
     who = {"name": resident.name, "phone": resident.phone, "address": ledger.write_address(resident)}
-    page = visitor.submit(visitor.get(f"/t/{ledger.commune.slug}/evacuation/"), "what", what="transport", **who)
+    page = submit(visitor, visitor.get(f"/t/{ledger.commune.slug}/evacuation/"), what="transport", **who)
     assert page.status_code == 200, "The form was refused."
     resident.has_given_news = True
 
@@ -119,7 +119,7 @@ def give(ledger: Ledger, *lines: tuple[str, str]) -> Order:
     ledger.town.note(f"Staff evacuate “{order.text}”.")
     form = ledger.secretary.get(_url(ledger, "give_order"))
     fields = {"kind": "evacuated", "event": "flood", "to": "streets", "streets": order.text}
-    _approve(ledger, order, ledger.secretary.submit(form, "streets", **fields))
+    _approve(ledger, order, submit(ledger.secretary, form, **fields))
     ledger.orders.append(order)
     return order
 
@@ -128,14 +128,14 @@ def widen(ledger: Ledger, order: Order, line: tuple[str, str]) -> None:
     order.lines.append(line)
     ledger.town.note(f"Staff widen an order to “{order.text}”.")
     form = ledger.secretary.get(_url(ledger, "change_order", order.zone_id))
-    _approve(ledger, order, ledger.secretary.submit(form, "streets", streets=order.text))
+    _approve(ledger, order, submit(ledger.secretary, form, streets=order.text))
 
 
 def end(ledger: Ledger, order: Order) -> None:
     ledger.town.note(f"Staff end the order for “{order.text}”.")
     form = ledger.secretary.get(_url(ledger, "end_order", order.zone_id))
-    streets = html.fromstring(form.text).xpath("//input[@name='streets']/@value")
-    _approve(ledger, order, ledger.secretary.submit(form, "form_key", streets=streets))
+    ticked = {"streets": True} if 'name="streets"' in form.text else {}
+    _approve(ledger, order, submit(ledger.secretary, form, "Vérifier avant l’envoi", **ticked))
     ledger.orders.remove(order)
 
 
@@ -143,7 +143,7 @@ def _approve(ledger: Ledger, order: Order, page) -> None:
     alert = PublicAlert.objects.filter(sent_at=None).first()
     assert alert is not None, checks.read_text(page)
     mayor = ledger.town.mayors[ledger.commune]
-    mayor.submit(mayor.get(_url(ledger, "alert", alert.pk)), "seen", approve="")
+    submit(mayor, mayor.get(_url(ledger, "alert", alert.pk)), approve="")
     alert.refresh_from_db()
     order.zone_id = alert.zone_id
     order.alert_ids.append(alert.pk)

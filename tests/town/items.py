@@ -9,6 +9,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from tests import commits
 from tests.factories import open_items
+from tests.html_forms import submit
 from tests.town.ledger import RESCUE, TRANSPORT, Ledger
 from tests.town.world import Town
 
@@ -42,7 +43,7 @@ def check_late_team(town: Town, crisis: Situation, name: str) -> None:
     [row] = [each for each in _list_rows(town, crisis, "waiting") if name in _read(each)]
     town.note(f"Staff send a team to {name}.")
     page = secretary.get(row.xpath("string(.//a/@href)"))
-    secretary.submit(page, "to", do="task", title="Y aller en barque", to="Pompiers")
+    submit(secretary, page, do="task", title="Y aller en barque", to="Pompiers")
     _check_tab(town, crisis, name, "ongoing")
     town.note("The team gives no news for hours.")
     with clock.freeze(clock.now() + TOO_LONG):

@@ -9,6 +9,7 @@ from boucle.during.crisis.models import Zone
 from boucle.foundation.core import clock
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Incoming
+from tests.html_forms import read_form, submit
 from tests.town import checks
 from tests.town.night import Night, get_street, start_crisis
 from tests.town.world import STREETS, Household
@@ -34,7 +35,7 @@ def declare(night: Night, household: Household) -> None:
     night.town.note(f"{household.name}, {household.address}, fill in the evacuation form: {status}.")
     visitor = night.town.front.open()
     who = {"name": household.name, "phone": household.phone, "size": household.size, "address": household.address}
-    receipt = visitor.submit(visitor.get(f"/t/{household.commune.slug}/evacuation/"), "what", what=status, **who)
+    receipt = submit(visitor, visitor.get(f"/t/{household.commune.slug}/evacuation/"), what=status, **who)
     assert receipt.status_code == 200, "The form was refused."
     night.hear(household, is_well=status == "safe")
 
@@ -94,7 +95,7 @@ def visit(night: Night, household: Household) -> None:
     case, status = night.town.rng.choice(cases), night.town.rng.choice(["left", "left", "missing", "hospital"])
     night.town.note(f"{crisis} visits {household.name}, {household.address} (no. {case.pk}): {status}.")
     secretary = night.get_secretary(crisis)
-    secretary.submit(secretary.get(_get_url(crisis, case)), "note", status=status, source="door")
+    submit(secretary, secretary.get(_get_url(crisis, case)), status=status, source="door")
     night.hear(household, is_well=status == "left")
 
 
@@ -108,7 +109,8 @@ def evacuate(night: Night, crisis) -> None:
         return
     night.town.note(f"{crisis} evacuates the {street}, {commune}.")
     secretary = night.get_secretary(crisis)
-    secretary.submit(secretary.get(f"/room/{crisis.pk}/map/"), "streets", kind="evacuated", streets=name)
+    form = secretary.get(f"/room/{crisis.pk}/map/")  # it no longer offers this kind, but accepts it from an older page
+    secretary.post(form.url, read_form(form, "streets") | {"kind": "evacuated", "streets": name})
     assert Zone.objects.filter(room=crisis.pk, created_at=clock.now()).exists(), "The order was refused."
     for each in night.households if (commune, street) not in night.evacuated else ():
         if (each.commune, get_street(each)) == (commune, street):
@@ -142,7 +144,7 @@ def replace_second_crisis(night: Night, _crisis) -> None:
     night.town.note(f"{crisis} is closed.")
     url = reverse("moderation:situation_close", args=[crisis.territory.slug, crisis.slug])
     secretary = night.get_secretary(crisis)
-    secretary.submit(secretary.submit(secretary.get(url), "step", step="preview"), "step", step="close")
+    submit(secretary, submit(secretary, secretary.get(url), step="preview"), step="close")
     night.crises.pop()
     start_crisis(night, crisis.territory)
 

@@ -13,6 +13,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, addresses, plan_entries, plans
+from tests.html_forms import submit
 from tests.town import checks, world
 from tests.town.world import Household, Town
 
@@ -97,9 +98,9 @@ def start_crisis(night: Night, place: Territory) -> None:
     night.town.note(f"{place} starts a crisis.")
     secretary = night.town.secretaries[place]
     answers = {"nature": "real", "event": "inondation"}
-    page = secretary.submit(secretary.get(f"/t/{place.slug}/crisis/new/"), "nature", **answers)
+    page = submit(secretary, secretary.get(f"/t/{place.slug}/crisis/new/"), **answers)
     if page.status_code == 409:
-        secretary.submit(page, "nature", **answers, distinct_from=checks.find_value(page, "distinct_from"))
+        submit(secretary, page, **answers, distinct_from=checks.find_value(page, "distinct_from"))
     crisis = Situation.objects.latest("pk")
     assert crisis not in night.crises, checks.read_text(page)
     night.crises.append(crisis)

@@ -8,6 +8,7 @@ from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
+from tests.html_forms import submit
 from tests.town import checks
 from tests.town.night import Night, get_street
 from tests.town.world import STREETS, Household
@@ -37,7 +38,7 @@ def _approve(night: Night, crisis: Situation, page) -> PublicAlert:
     alert = PublicAlert.objects.filter(room=crisis.pk, sent_at=None).first()
     assert alert is not None, checks.read_text(page)
     mayor = night.town.mayors[crisis.territory]
-    page = mayor.submit(mayor.get(reverse("crisis:alert", args=[crisis.pk, alert.pk])), "seen", approve="")
+    page = submit(mayor, mayor.get(reverse("crisis:alert", args=[crisis.pk, alert.pk])), approve="")
     alert.refresh_from_db()
     assert alert.sent_at is not None, checks.read_text(page)
     return alert
@@ -70,7 +71,7 @@ def give(night: Night, crisis: Situation, kind: str = "") -> None:
     fields = {"kind": kind, "event": "flood", "to": "streets", "streets": street}
     if crisis.territory != commune:
         fields["communes"] = commune.code
-    page = secretary.submit(secretary.get(reverse("crisis:give_order", args=[crisis.pk])), "streets", **fields)
+    page = submit(secretary, secretary.get(reverse("crisis:give_order", args=[crisis.pk])), **fields)
     order = Order(crisis, commune, kind, [], _approve(night, crisis, page).zone_id)
     _add_street(night, order, street)
     night.orders.append(order)
@@ -87,7 +88,7 @@ def widen(night: Night, crisis: Situation) -> None:
     night.town.note(f"{crisis} adds the {street} to its order for {order.streets}.")
     secretary = night.get_secretary(crisis)
     form = secretary.get(reverse("crisis:change_order", args=[crisis.pk, order.zone_id]))
-    _approve(night, crisis, secretary.submit(form, "streets", streets="\n".join([*order.streets, street])))
+    _approve(night, crisis, submit(secretary, form, streets="\n".join([*order.streets, street])))
     _add_street(night, order, street)
 
 
@@ -102,7 +103,7 @@ def end(night: Night, order: Order, count: int) -> None:
     secretary = night.get_secretary(crisis)
     form = secretary.get(reverse("crisis:end_order", args=[crisis.pk, order.zone_id]))
     fields = {"streets": Zone.objects.get(pk=order.zone_id).streets[0]} if count < len(order.streets) else {}
-    _approve(night, crisis, secretary.submit(form, "form_key", **fields))
+    _approve(night, crisis, submit(secretary, form, "Vérifier avant l’envoi", **fields))
     del order.streets[:count]
 
 
@@ -110,6 +111,6 @@ def close(night: Night, crisis: Situation) -> None:
     night.town.note(f"{crisis} is closed.")
     url = reverse("moderation:situation_close", args=[crisis.territory.slug, crisis.slug])
     secretary = night.get_secretary(crisis)
-    secretary.submit(secretary.submit(secretary.get(url), "step", step="preview"), "step", step="close")
+    submit(secretary, submit(secretary, secretary.get(url), step="preview"), step="close")
     crisis.refresh_from_db()
     assert crisis.is_closed

@@ -4,6 +4,7 @@ from boucle.during.crisis.group import transfers
 from boucle.during.mutual_aid.models import SmsReply
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Incoming
+from tests.html_forms import read_form, submit
 from tests.town.world import Call, Household, Town
 
 SUBJECTS = (
@@ -22,7 +23,7 @@ def report(town: Town, household: Household, page: str = "commune", **answers):
     form = visitor.get(f"/t/{place.slug}/report/")
     text = _write(town, household, "reports", page, answers)
     fields = {"text": text, "address": household.address, "what": town.rng.choice(["danger", "information"])}
-    return visitor.submit(form, "text", **fields | answers)
+    return _send(town, visitor, form, fields | answers)
 
 
 def ask_for_help(town: Town, household: Household, page: str = "commune", **answers):
@@ -31,7 +32,8 @@ def ask_for_help(town: Town, household: Household, page: str = "commune", **answ
     form = visitor.get(f"/t/{place.slug}/neighbours/ask/")
     text = _write(town, household, "asks for help", page, answers)
     fields = {"text": text, "address": household.address, "phone": household.phone, "theme": "manger"}
-    return visitor.submit(form, "text", **fields | {"what": "need", "in_danger": "no"} | answers)
+    need = {"what": "need"} if 'name="what"' in form.text else {"in_danger": "no"}  # the crisis form, or the usual one
+    return _send(town, visitor, form, fields | need | answers)
 
 
 def ask_for_transport(town: Town, household: Household, page: str = "commune", **answers):
@@ -40,7 +42,7 @@ def ask_for_transport(town: Town, household: Household, page: str = "commune", *
     form = visitor.get(f"/t/{place.slug}/evacuation/")
     note = _write(town, household, "asks for transport", page, answers)
     fields = {"what": "transport", "name": household.name, "phone": household.phone, "size": household.size}
-    return visitor.submit(form, "text", **fields | {"address": household.address, "text": note} | answers)
+    return _send(town, visitor, form, fields | {"address": household.address, "text": note} | answers)
 
 
 def send_sms(town: Town, household: Household) -> None:
@@ -85,3 +87,10 @@ def _write(town: Town, household: Household, verb: str, page: str, answers: dict
     town.calls.append(Call(household, word, owner, [each.pk for each in town.crises.values()], "crisis" in answers))
     town.note(f"{household.name}, of {commune}, {verb} ({word}), from the {page}’s page, with {answers or 'no more'}.")
     return f"{town.rng.choice(SUBJECTS)} {word}"
+
+
+def _send(town: Town, visitor, form, answers: dict):
+    """The page lists the communes. Any other answer is posted directly, as from a page that asked for free text."""
+    if "commune" in answers and answers["commune"] not in [each.name for each in town.communes]:
+        return visitor.post(form.url, read_form(form, "text") | answers)
+    return submit(visitor, form, **answers)

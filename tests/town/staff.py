@@ -12,6 +12,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
+from tests.html_forms import read_form, submit
 from tests.town import checks
 from tests.town.world import Town
 
@@ -22,9 +23,9 @@ def start_crisis(town: Town, place: Territory, **answers) -> Situation:
     town.note(f"{place} starts a crisis.")
     secretary = town.secretaries[place]
     answers = {"nature": "real", "event": "inondation", **answers}
-    page = secretary.submit(secretary.get(f"/t/{place.slug}/crisis/new/"), "nature", **answers)
+    page = submit(secretary, secretary.get(f"/t/{place.slug}/crisis/new/"), **answers)
     if page.status_code == 409:  # the group is asked whether a village's crisis is the same
-        secretary.submit(page, "nature", **answers, distinct_from=checks.find_value(page, "distinct_from"))
+        submit(secretary, page, **answers, distinct_from=checks.find_value(page, "distinct_from"))
     town.crises[place] = Situation.objects.running().get(territory=place)
     return town.crises[place]
 
@@ -43,9 +44,9 @@ def send_alert(town: Town, place: Territory, query: str = "", **answers) -> Publ
     town.note(f"{place} sends an alert {query}: {answers}.")
     secretary, mayor = town.secretaries[place], town.mayors[place]
     form = secretary.get(f"/room/{town.crises[place].pk}/alerts/new/{query}")
-    draft = secretary.submit(form, "expires_at", **answers)
+    draft = submit(secretary, form, "Vérifier avant l’envoi", **answers)
     assert draft.status_code == 200, checks.read_text(draft)
-    mayor.submit(mayor.get(draft.path), "approve", approve="")
+    submit(mayor, mayor.get(draft.path), approve="")
     return PublicAlert.objects.exclude(sent_at=None).get(pk=draft.path.split("/")[-2])
 
 
@@ -56,7 +57,9 @@ def lift_alert(town: Town, alert: PublicAlert) -> PublicAlert:
 def enrol(town: Town, place: Territory, **who) -> None:
     secretary = town.secretaries[place]
     form = secretary.get(f"/t/{place.slug}/alerts/subscribers/")
-    page = secretary.submit(form, "has_agreed", has_agreed="on", spot="-", do="enrol", **who)
+    page = submit(secretary, form, has_agreed="on", do="enrol", **who)
+    if 'name="spot"' in page.text:
+        page = submit(secretary, page, spot="-", do="enrol")
     assert page.status_code == 200, checks.read_text(page)
 
 
@@ -67,7 +70,7 @@ def read_sheet(town: Town, crisis: Situation) -> list[tuple[str, str]]:
     streets = html.fromstring(page.text).xpath("//input[@name='streets']/@value")
     if not streets:
         return []
-    secretary.submit(page, "streets", name="Alpha", streets=streets)
+    submit(secretary, page, name="Alpha", streets=streets)
     sheet = secretary.get(reverse("crisis:team_sheet", args=[crisis.pk, Team.objects.get(name="Alpha").pk]))
     return [
         (th.text.partition(",")[0].strip(), th.text_content())
@@ -78,7 +81,7 @@ def read_sheet(town: Town, crisis: Situation) -> list[tuple[str, str]]:
 def open_shelter(town: Town, place: Territory, name: str) -> Shelter:
     town.note(f"{place} opens the shelter {name}.")
     url = f"/room/{town.crises[place].pk}/shelters/"
-    town.secretaries[place].submit(town.secretaries[place].get(url), "name", name=name)
+    submit(town.secretaries[place], town.secretaries[place].get(url), name=name)
     return Shelter.objects.filter(name=name).latest("pk")
 
 
@@ -92,13 +95,14 @@ def close_shelter(town: Town, shelter: Shelter) -> None:
 def close_road(town: Town, place: Territory) -> None:
     town.note(f"{place} closes a road.")
     form = town.secretaries[place].get(f"/room/{town.crises[place].pk}/map/")
-    town.secretaries[place].submit(form, "streets", kind="road", streets="rue du Pont", publish="1")
+    submit(town.secretaries[place], form, kind="road", streets="rue du Pont", publish="1")
 
 
 def evacuate(town: Town, place: Territory) -> None:
     town.note(f"{place} evacuates the rue du Pont.")
     form = town.secretaries[place].get(f"/room/{town.crises[place].pk}/map/")
-    town.secretaries[place].submit(form, "streets", kind="evacuated", streets="rue du Pont", publish="1")
+    released = {"kind": "evacuated", "streets": "rue du Pont", "publish": "1"}  # the map no longer offers this kind
+    town.secretaries[place].post(form.url, read_form(form, "streets") | released)
 
 
 def close_crisis(town: Town, place: Territory) -> None:
@@ -106,15 +110,15 @@ def close_crisis(town: Town, place: Territory) -> None:
     situation = town.crises.pop(place)
     url = reverse("moderation:situation_close", args=[place.slug, situation.slug])
     secretary = town.secretaries[place]
-    preview = secretary.submit(secretary.get(url), "step", step="preview")
-    secretary.submit(preview, "step", step="close")
+    preview = submit(secretary, secretary.get(url), step="preview")
+    submit(secretary, preview, step="close")
     assert Situation.objects.get(pk=situation.pk).is_closed
 
 
 def pass_on(town: Town, holder: Territory, item, to: Territory):
     town.note(f"{holder} passes {transfers.describe(item).reference} to {to}.")
     url = reverse("crisis:pass_on", args=[transfers.get_kind(item), item.pk])
-    return town.secretaries[holder].submit(town.secretaries[holder].get(url), "to", to=town.crises[to].pk)
+    return submit(town.secretaries[holder], town.secretaries[holder].get(url), to=town.crises[to].pk)
 
 
 def answer(town: Town, transfer: Transfer, outcome: str):

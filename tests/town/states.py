@@ -7,6 +7,7 @@ from lxml import html
 
 from boucle.during.crisis.people.actions import mentions
 from boucle.foundation.core import clock
+from tests.html_forms import Form, submit
 from tests.town import checks, doors, figures
 from tests.town.ledger import CASUALTY, NO_NEWS, RESCUE, SAFE, STAYS, TRANSPORT, Ledger, Order, Resident
 
@@ -29,7 +30,7 @@ def declare(ledger: Ledger, resident: Resident, what: str = "") -> None:
     what = what or ledger.town.rng.choice(["safe", "safe", "transport", "staying"])
     visitor = ledger.town.front.open()
     form = visitor.get(f"/t/{ledger.commune.slug}/evacuation/")
-    assert visitor.submit(form, "what", **_answer(ledger, resident, what)).status_code == 200, "The form was refused."
+    assert submit(visitor, form, **_answer(ledger, resident, what)).status_code == 200, "The form was refused."
 
 
 def phone(ledger: Ledger, resident: Resident) -> None:
@@ -137,15 +138,16 @@ def _find_resident(ledger: Ledger, words: str) -> Resident:
 
 def _answer_duplicate(ledger: Ledger, row) -> None:
     resident = _find_resident(ledger, row.text_content())
-    page = html.fromstring(ledger.secretary.get(row.xpath("string(.//a/@href)")).text)
+    url = row.xpath("string(.//a/@href)")
+    page = html.fromstring(ledger.secretary.get(url).text)
     question = page.xpath("//li[contains(., 'Les mêmes personnes que')]")[0]
     same, different = question.xpath(".//form")
     form = same if resident.name in question.text_content() else different
     ledger.town.note(f"Staff answer “{form.text_content().strip()}” about {resident.name}.")
-    ledger.secretary.post(form.action, dict(form.fields))
+    submit(ledger.secretary, Form(form, url))
 
 
 def _record(ledger: Ledger, resident: Resident) -> None:
     ledger.town.note(f"Staff write on the page of {resident.name}: {resident.state}.")
-    ledger.secretary.submit(open_case(ledger, resident), "note", status=CHOICES[resident.state])
+    submit(ledger.secretary, open_case(ledger, resident), status=CHOICES[resident.state])
     resident.is_checked_in_last = False

@@ -15,6 +15,7 @@ from boucle.foundation.core.page_cache import middleware
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.personal_data.models import PendingErasure
 from tests import tiers
+from tests.html_forms import submit
 from tests.town import aftermath, checks, doors, figures, items, staff, states
 from tests.town.ledger import NO_NEWS, Ledger
 from tests.town.town_helpers import ALL_SEEDS, STEP
@@ -32,9 +33,7 @@ def evacuate(ledger: Ledger) -> None:
         resident.state = NO_NEWS
         doors.subscribe(ledger, resident)
     url = f"/room/{ledger.crisis.pk}/shelters/"
-    ledger.secretary.submit(
-        ledger.secretary.get(url), "name", name="Gymnase", capacity=50, address=f"1 {ledger.streets[3]}"
-    )
+    submit(ledger.secretary, ledger.secretary.get(url), name="Gymnase", capacity=50, address=f"1 {ledger.streets[3]}")
     doors.give(ledger, *((street, "") for street in ledger.streets[:2]))
     checks.check_pages_match_their_uncached_version(ledger.town, [ledger.commune])
 

@@ -11,6 +11,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.people.actions import mentions
 from boucle.during.crisis.people.answers import Answers
 from boucle.foundation.core import clock
+from tests.html_forms import submit
 from tests.town import checks, doors, staff
 from tests.town.ledger import Ledger, Resident
 from tests.town.town_helpers import ALL_SEEDS, STEP
@@ -88,7 +89,7 @@ class Evening:
         self.ledger.town.note(f"{speaker.resident.name} says “{what}” of {home.resident.name} ({size}) at {url}.")
         who = {"caller": "own" if speaker is home else "other", "phone": speaker.resident.phone, "size": size}
         words = f"Merci de rappeler demain, dossier {next(self.ledger.town.numbers)}"
-        page = visitor.submit(visitor.get(url), "what", what=what, text=words, **who, **self.describe(home))
+        page = submit(visitor, visitor.get(url), what=what, text=words, **who, **self.describe(home))
         assert page.status_code == 200, checks.read_text(page)
         must_leave = bool(self.ledger.list_orders(home.resident))
         states = {"danger": "rescue", "missing": "rescue", "transport": "transport", "safe": "safe"}

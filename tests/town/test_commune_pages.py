@@ -15,6 +15,7 @@ from boucle.commons.search.indexing.actions.update import index_contributions
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import contributions, initiatives, plan_entries, plans
+from tests.html_forms import submit
 from tests.town import staff
 from tests.town.checks import read_text
 
@@ -115,14 +116,14 @@ def test_a_secretary_sets_the_logo_of_their_own_commune_only(town):
     Image.new("RGB", (40, 40), "blue").save(image, "PNG")
     secretary = town.secretaries[lecques]
     read(town, "/t/lecques/")
-    secretary.submit(secretary.get("/t/lecques/logo/"), "logo", logo=SimpleUploadedFile("logo.png", image.getvalue()))
+    submit(secretary, secretary.get("/t/lecques/logo/"), logo=SimpleUploadedFile("logo.png", image.getvalue()))
     [source] = html.fromstring(read(town, "/t/lecques/")).xpath("//a[@class='brand']/img/@src")
     assert town.front.open().get(source)["Content-Type"] == "image/webp"
     assert source not in read(town, "/t/salinelles/")
     assert town.secretaries[salinelles].get("/t/lecques/logo/").status_code == 403
-    secretary.submit(secretary.get("/t/lecques/logo/"), "logo")
+    submit(secretary, secretary.get("/t/lecques/logo/"), "/t/lecques/logo/")
     assert source in read(town, "/t/lecques/")
-    secretary.submit(secretary.get("/t/lecques/logo/"), "logo", removes_logo="on")
+    submit(secretary, secretary.get("/t/lecques/logo/"), removes_logo="on")
     assert source not in read(town, "/t/lecques/")
 
 

@@ -14,6 +14,7 @@ from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms.models import OutgoingSms
+from tests.html_forms import read_form, submit
 from tests.town import checks, residents, staff
 from tests.town.checks import read_text
 
@@ -54,7 +55,7 @@ def test_a_report_from_a_village_s_page_reaches_that_village_whatever_the_commun
     lecques, salinelles, _villevieille = night.communes
     visitor = night.front.open()
     form = visitor.click(visitor.get("/t/lecques/"), "Signaler un problème")
-    assert visitor.submit(form, "text", **TRAPPED, commune=commune).status_code == 200
+    assert visitor.post(form.url, read_form(form, "text") | TRAPPED | {"commune": commune}).status_code == 200
     assert TRAPPED["text"] in read_board(night, lecques)
     assert TRAPPED["text"] not in read_board(night, salinelles)
 
@@ -180,7 +181,7 @@ def test_a_group_s_alert_links_each_subscriber_to_their_commune_and_their_answer
     visitor = night.front.open()
     form = visitor.get("/t/lecques/alerts/sign-up/")
     for destination in (number, "roux@example.org"):
-        visitor.submit(form, "destination", destination=destination)
+        submit(visitor, form, destination=destination)
     AlertSubscriber.objects.update(confirmed_at=clock.now())
     staff.send_alert(night, night.group, event="storm", steps="Restez chez vous.")
     dispatch.queue_next_chunks()
@@ -250,7 +251,7 @@ def test_a_room_that_closes_gives_back_what_it_has_not_answered(night):
 def test_an_address_in_another_commune_signs_up_for_that_commune_s_alerts(town):
     visitor = town.front.open()
     form = visitor.get("/t/lecques/alerts/sign-up/")
-    visitor.submit(form, "destination", destination="roux@example.org", address="7 rue du Pont, Salinelles")
+    submit(visitor, form, destination="roux@example.org", address="7 rue du Pont, Salinelles")
     assert AlertSubscriber.objects.get().territory.name == "Salinelles"
 
 

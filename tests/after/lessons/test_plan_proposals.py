@@ -1,5 +1,7 @@
 """Lessons, workshops, consultations and residents change a plan through the same proposal."""
 
+from functools import partial
+
 import pytest
 from django.core import mail
 from django.test import Client
@@ -18,6 +20,7 @@ from boucle.foundation.messages import jobs
 from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations.decisions import actions as decisions_actions
 from tests.factories import accounts, consultations, contributions, lessons, plan_pages, plans, rooms, search, workshops
+from tests.html_forms import submit
 from tests.together.workshops.clients import join, press, read
 
 TEXT, ADDED = "Ouvrir le **gymnase Curie**.", lessons.ANALYSIS["next"]
@@ -45,8 +48,7 @@ class Town:
     def open_form(self, url, client=None):
         """Return a function that sends the form as it was prefilled."""
         client, url = client or self.client, f"{url}?section={self.section.pk}"
-        data = {field.name: field.value() or "" for field in client.get(url).context["form"]}
-        return lambda **changes: client.post(url, data | changes, follow=True)
+        return partial(submit, client, client.get(url), follow=True)
 
 
 @pytest.fixture
@@ -90,7 +92,7 @@ def test_a_form_sent_twice_records_one_change_and_the_lesson_needs_no_task(town)
 
 def test_a_private_proposal_stays_private_when_its_plan_is_published(town):
     url = town.lesson()
-    town.open_form(f"{url}plan/")(reason="Motif interne", proposed="Aller au stade.")
+    town.open_form(f"{url}plan/")("Soumettre", reason="Motif interne", proposed="Aller au stade.")
     assert "Motif interne" not in town.client.get("/moderation/").text
     town.open_form(f"{note_url()}take/")()
     assert "Hébergement" not in Client().get(url).text
@@ -110,14 +112,13 @@ def test_two_proposals_for_one_line_show_the_conflict_and_lose_neither(town):
     assert town.text == "Ouvrir le stade."
     stale = town.open_form(f"{note_url()}take/")
     sections_actions.revise_section(section=town.section, user=town.user, content={"text": f"Vite.\n{town.text}"})
-    form = stale().context["form"]
-    stale(**{name: form[name].value() for name in ("text", "seen", "revision")})
+    submit(town.client, stale())
     assert (town.text, Change.objects.count()) == ("Vite.\nOuvrir le stade.\nOuvrir l’école.", 2)
 
 
 def test_an_owner_accepts_the_author_is_told_and_the_lesson_waits_for_the_approval(town):
     town.publish()
-    town.open_form(f"{town.lesson()}plan/")()
+    town.open_form(f"{town.lesson()}plan/")("Soumettre")
     town.open_form(f"{note_url()}take/", plan_pages.client_for(plan_pages.section_owner(town.section)))()
     jobs.send_due()
     assert [each.to for each in mail.outbox if note_url() in each.body] == [[town.user.email]]
@@ -181,6 +182,7 @@ def test_a_resident_edits_plain_text_and_one_screen_accepts_what_was_read(town):
     send, note = town.open_form(f"{note_url()}take/"), Note.objects.get()
     author = Principal(author_of=note.contribution.uid)
     notes_actions.revise_note(note=note, text="Il a fermé.", by=author, proposed=note.proposed)
-    assert "relisez-la" in send(note_seen=1).text and town.text == TEXT
-    send(note_seen=2)
+    changed = send(note_seen=1)
+    assert "relisez-la" in changed.text and town.text == TEXT
+    submit(town.client, changed, note_seen=2)
     assert town.text == "Ouvrir le **gymnase Zola**." and "Il a fermé." in plan_pages.page(Client(), note_url())

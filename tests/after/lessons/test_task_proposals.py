@@ -1,5 +1,7 @@
 """A lesson changes what people do: its proposal becomes a task of the next crisis."""
 
+from functools import partial
+
 import pytest
 from django.test import Client
 from django.urls import reverse
@@ -18,6 +20,7 @@ from boucle.foundation.situations.enums import Nature
 from tests import scenes
 from tests.before.plans.interview_helpers import draft_plan
 from tests.factories import accounts, contributions, lessons, plan_pages
+from tests.html_forms import read_form, submit
 from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
@@ -47,8 +50,7 @@ def create_lesson(plan, user=None, **fields):
 def open_form(user, url):
     """Return a function that sends the form as it was prefilled."""
     client = plan_pages.client_for(user)
-    data = {field.name: field.value() or "" for field in client.get(url).context["form"]}
-    return lambda **changes: client.post(url, data | changes, follow=True)
+    return partial(submit, client, client.get(url), follow=True)
 
 
 def open_task(plan, task="new", user=None):
@@ -93,7 +95,7 @@ def test_the_public_learns_that_a_task_was_added_but_not_which(plan):
 
 def test_a_proposal_waits_for_a_coordinator_who_may_amend_it(plan):
     send = open_task(plan)
-    send(title=CAMPING, role="Maire", scenarios=get_ids(plan, "flood", "storm"))
+    send("Soumettre", title=CAMPING, role="Maire", scenarios=get_ids(plan, "flood", "storm"))
     assert not Measure.objects.filter(title=CAMPING).exists()
     url = reverse("plans:accept_note", args=[Note.objects.get().contribution.reference])
     assert plan_pages.client_for(accounts.referent(plan.territory)).post(url).status_code == 403
@@ -124,12 +126,14 @@ def test_a_task_changed_meanwhile_is_shown_before_it_is_replaced(plan):
     page = send(delay="0", accept="1")
     assert page.status_code == 409 and "Faire sonner la sirène" in page.text
     assert not Note.objects.exists()
-    assert send(delay="0", accept="1", seen=page.context["form"]["seen"].value()).status_code == 200
+    assert submit(page.client, page, accept="1", follow=True).status_code == 200
     assert Measure.objects.get(pk=measure.pk).minutes == 0
 
 
 def test_a_task_needs_a_role_a_scenario_of_the_plan_and_a_change(plan):
-    page = open_task(plan)(title=CAMPING, scenarios=[0], delay="-5", accept="1")
+    url = f"{create_lesson(plan, None)}plan/?task=new&plan={plan.slug}"
+    client, wrong = plan_pages.client_for(plan.created_by), {"title": CAMPING, "scenarios": [0], "delay": "-5"}
+    page = client.post(url, read_form(client.get(url), "title") | wrong | {"accept": "1"})
     assert set(page.context["form"].errors) == {"role", "delay", "scenarios"}
     assert "inchangée" in open_task(plan, Measure.objects.first().pk)(accept="1").text
     assert not Note.objects.exists()

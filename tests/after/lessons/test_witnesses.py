@@ -24,6 +24,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, lesson_pages, lessons
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.django_db
 
@@ -219,10 +220,9 @@ def test_a_testimony_under_embargo_is_not_corrected(place: Territory) -> None:
 def test_a_stale_form_shows_an_error_and_preserves_the_input(place: Territory) -> None:
     row, secret = submit_testimony(place)
     path, client = f"/my-testimony/{secret}/revise/", Client()
-    found = re.search(r'name="seen" value="(\d+)"', client.get(path).content.decode())
-    assert found is not None
+    page = client.get(path)
     edit_testimony(row, secret, words="Autre chose.")
-    stale = client.post(path, {"words": OTHER, "speaker": "field", "may_quote": "on", "seen": found[1]})
+    stale = submit(client, page, words=OTHER, speaker="field", may_quote="on")
     assert stale.status_code == 409
     assert OTHER in stale.content.decode()
 

@@ -20,6 +20,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.after.library.articles_helpers import build_form_data, secret
 from tests.factories import accounts, contributions, library, search
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.django_db
 
@@ -152,12 +153,7 @@ def test_an_edit_awaits_review_then_shows_its_diff(place: Territory) -> None:
     article = Article.objects.get()
     by = rules.Principal(user=accounts.coordinator(place))
     lifecycle_actions.publish(contribution=article.contribution, by=by)
-    page = Client().get(f"/sheet/{key}/revise/").content.decode()
-    seen = re.search(r'name="seen" value="(\d+)"', page)
-    assert seen is not None
-    answer = Client().post(
-        f"/sheet/{key}/revise/", build_form_data(redo="Trois personnes, une heure.", seen=seen[1], note="Une de plus.")
-    )
+    answer = submit(Client(), f"/sheet/{key}/revise/", redo="Trois personnes, une heure.", note="Une de plus.")
     assert answer.status_code == 302
     assert "Deux personnes" in read(article)
     article.contribution.refresh_from_db()

@@ -21,6 +21,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.after.library.articles_helpers import build_form_data, secret
 from tests.factories import accounts, contributions, library, search
+from tests.html_forms import submit
 from tests.renamed_models import FormerApps
 
 pytestmark = pytest.mark.django_db
@@ -160,10 +161,8 @@ def test_a_correction_of_authors_and_themes_shows_what_changes(place: Territory,
     form = read(f"/sheet/{key}/revise/")
     assert ">\nPré, Léa</textarea>" in form
     assert re.search(r'name="themes" value="eau"[^>]* checked', form)
-    seen = re.search(r'name="seen" value="(\d+)"', form)
-    assert seen is not None
-    sent = build_form_data(authors=AUTHORS, themes=["eau", "chaleur"], seen=seen[1], note="Nous étions trois.")
-    assert Client().post(f"/sheet/{key}/revise/", sent).status_code == 302
+    typed = {"authors": AUTHORS, "themes": ["eau", "chaleur"], "note": "Nous étions trois."}
+    assert submit(Client(), f"/sheet/{key}/revise/", **typed).status_code == 302
     publish(article)
     versions = read(f"{address}versions/")
     assert "Auteurs" in versions

@@ -20,6 +20,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.after.library.articles_helpers import build_form_data, secret
 from tests.factories import accounts, library
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.django_db
 GPS = 0x8825  # the EXIF GPS block
@@ -92,11 +93,8 @@ def test_a_new_image_is_pending_with_its_revision_and_visible_to_referents(place
     key = secret(propose(place))
     article = Article.objects.get()
     publish(article)
-    page = Client().get(f"/sheet/{key}/revise/").content.decode()
-    seen = re.search(r'name="seen" value="(\d+)"', page)
-    assert seen is not None
-    sent = build_form_data(picture=photo("red"), picture_description="Une porte rouge", seen=seen[1])
-    assert Client().post(f"/sheet/{key}/revise/", sent).status_code == 302
+    typed = {"picture": photo("red"), "picture_description": "Une porte rouge"}
+    assert submit(Client(), f"/sheet/{key}/revise/", **typed).status_code == 302
     new = Picture.objects.get(description="Une porte rouge")
     address = f"/b/{article.contribution.reference}/images/{new.key}.webp"
     assert "Une porte rouge" not in read(article)

@@ -15,7 +15,7 @@ from boucle.during.cases.models import Case
 from boucle.foundation.territories.addresses import refresh
 from tests.during.crisis.people import town
 from tests.factories import recovery as factory
-from tests.front import read_form
+from tests.html_forms import submit
 
 
 @pytest.mark.slow
@@ -35,9 +35,9 @@ def test_the_flats_of_a_house_are_one_building_and_one_door_even_after_an_upgrad
 def test_a_doubtful_address_is_questioned_and_is_no_building_until_it_is_placed(recovery, client):
     url = reverse("recovery:declare", args=[recovery.territory.slug, recovery.pk])
     answers = {"name": "Eva", "street": "3 rue de la Court", "damage": "uninhabitable", "lodging": "home"}
-    fields = read_form(client.get(url), "street") | answers
-    assert client.post(url, fields).status_code == 422
-    client.post(url, fields | {"spot": "3 Chemin de la Court, 69500 Bron"})
+    question = submit(client, url, **answers)
+    assert question.status_code == 422
+    submit(client, question, spot="3 Chemin de la Court, 69500 Bron")
     assert VictimFile.objects.latest("pk").household.full_address == "3 Chemin de la Court (3 rue de la Court)"
     factory.file(recovery, street="3 rue de la Court")
     facts = exports._count_damage(recovery.files.all())

@@ -17,8 +17,7 @@ from boucle.foundation.personal_data.actions.erasure import purge_expired
 from tests.during.crisis.people import town
 from tests.factories import recovery as factory
 from tests.factories import uploads
-from tests.factories.recovery import submit
-from tests.html_forms import read_form
+from tests.html_forms import submit
 
 
 def test_a_household_that_cannot_return_has_a_file_and_shows_its_shelter(recovery, mayor, url):
@@ -30,13 +29,13 @@ def test_a_household_that_cannot_return_has_a_file_and_shows_its_shelter(recover
 
 def test_a_case_and_its_file_agree_on_who_cannot_return(crew, recovery, mayor):
     case = reports.record(case=town.find(crew, "Feraud"), report=reports.Report(source="staff", is_displaced=True))
-    submit(mayor, case.files.get().path, "lodging", lodging="returned")
+    submit(mayor, case.files.get().path, lodging="returned")
     assert not town.find(crew, "Feraud").is_displaced
 
 
 def test_the_desk_opens_a_file_from_a_case_without_retyping(crew, recovery, mayor, url):
     [case] = mayor.post(url("find"), {"q": "feraud"}).context["cases"]
-    submit(mayor, f"{url('new_file')}?case={case.pk}", "name", damage="uninhabitable", lodging="relatives")
+    submit(mayor, f"{url('new_file')}?case={case.pk}", damage="uninhabitable", lodging="relatives")
     file = case.files.get()
     assert (file.title, file.phone, file.owner) == ("Aimé Feraud", "06 39 98 00 01", crew.mayor)
     assert town.find(crew, "Feraud").is_displaced
@@ -44,9 +43,9 @@ def test_the_desk_opens_a_file_from_a_case_without_retyping(crew, recovery, mayo
 
 def test_a_declaration_counts_once_and_a_bad_photo_loses_nothing(recovery, client):
     url = f"{recovery.public_path}declare/"
-    data = dict(read_form(client.get(url), "name")) | factory.ANSWERS | {"email": "lea@example.org"}
-    link = client.post(url, data).context["file"].private_path
-    assert link in client.post(url, data).text
+    blank, answers = client.get(url), factory.ANSWERS | {"email": "lea@example.org"}
+    link = submit(client, blank, **answers).context["file"].private_path
+    assert link in submit(client, blank, **answers).text
     assert link in OutgoingEmail.objects.get(contact__email="lea@example.org").once["text"]
     photos = [SimpleUploadedFile("cave.heic", b"?"), SimpleUploadedFile("mur.png", uploads.image("RGB", (9, 9), "PNG"))]
     page = client.post(link, {"add_photos": 1, "photos": photos}, follow=True)
@@ -92,15 +91,15 @@ def test_those_with_nowhere_to_sleep_come_first_at_a_constant_cost(recovery, may
 
 def test_a_households_news_alerts_staff_and_a_stale_form_does_not_overwrite_it(crew, recovery, mayor, client):
     file = factory.file(recovery, crew.mayor)
-    stale = dict(read_form(mayor.get(file.path), "lodging")) | {"note": "Confidentiel"}
-    submit(client, file.private_path, "lodging", lodging="nowhere")
+    stale = mayor.get(file.path)
+    submit(client, file.private_path, lodging="nowhere")
     assert "à reloger" in crew.mayor.emails.last().once["subject"]
-    page = mayor.post(file.path, stale, follow=True)
+    page = submit(mayor, stale, note="Confidentiel", follow=True)
     assert "Confidentiel" in page.text
     assert (page.context["file"].has_news, page.context["can_certify"]) == (True, True)
-    submit(mayor, file.path, "lodging", needs=["money"])
+    submit(mayor, file.path, needs=["money"])
     assert recovery.files.values_list("lodging", "has_news", "needs").last() == ("nowhere", False, ["money"])
-    submit(mayor, file.path, "lodging", needs=[])
+    submit(mayor, file.path, needs=[])
     assert recovery.files.last().needs == []
     assert "Confidentiel" not in client.get(file.private_path).text
 
@@ -112,7 +111,7 @@ def test_a_file_keeps_its_case_and_is_erased_only_after_it_is_closed(recovery, m
         purge_expired()
         purge_contacts()
     assert recovery.files.get().title == recovery.files.get().case.name == "Famille Exemple"
-    submit(mayor, url("close_file", file.pk), "note", note="Relogés")
+    submit(mayor, url("close_file", file.pk), note="Relogés")
     with clock.freeze(later):
         purge_expired()
     assert client.get(file.private_path).status_code == 404
@@ -162,6 +161,6 @@ def test_a_lodgings_place_comes_from_the_case_and_ends_with_that_lodging(crew, r
     case = reports.record(case=town.find(crew, "Feraud"), report=report)
     places = []
     for lodging in ("relatives", "nowhere"):
-        submit(client, case.files.get().private_path, "lodging", lodging=lodging)
+        submit(client, case.files.get().private_path, lodging=lodging)
         places.append(case.files.get().lodging_place)
     assert places == ["Chez sa sœur", ""]

@@ -30,8 +30,8 @@ from tests import scenes
 from tests.during.crisis.orders.evacuation_helpers import say
 from tests.during.crisis.people import town
 from tests.factories import recovery as factory
-from tests.factories.recovery import submit
 from tests.foundation.personal_data import canary
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.slow
 AIME = {"name": "Aimé Feraud", "phone": "06 39 98 00 01", "street": "1, ch. de la Court"}
@@ -64,11 +64,11 @@ def test_everybody_in_a_shelter_is_shown_and_is_no_victim_until_assessed(crew, r
 
 def test_a_correction_is_the_cases_and_rehousing_checks_them_out(crew, recovery, mayor, client, url):
     file = get_file(recovery, "Nizet")
-    submit(mayor, url("identity", file.pk), "name", name="Jean Nizet", street="2 route de Grimaud")
-    submit(client, file.private_path, "lodging", lodging="relatives")
+    submit(mayor, url("identity", file.pk), name="Jean Nizet", street="2 route de Grimaud")
+    submit(client, file.private_path, lodging="relatives")
     households.follow_registers()
     assert (Shelter.objects.get().occupancy, get_file(recovery, "Nizet").lodging) == (7, "relatives")
-    submit(mayor, file.path, "lodging", lodging="temporary")
+    submit(mayor, file.path, lodging="temporary")
     case = town.find(crew, "Jean Nizet")
     assert (Shelter.objects.get().occupancy, case.state, case.address) == (5, "safe", "2 route de Grimaud")
     assert (file.contact.name, file.contact.phone, file.contact.street) == ("", "", "")
@@ -117,9 +117,7 @@ def test_a_surveyed_household_that_declares_counts_once(crew, recovery, order):
 
 def test_whoever_declares_in_anothers_name_reads_nothing_of_theirs(crew, recovery, mayor, client):
     own = factory.file(recovery, **AIME, description="Secret 1")
-    submit(
-        mayor, own.path, "lodging", lodging="temporary", lodging_place="Secret 2", next_step="Secret 3", note="Secret 4"
-    )
+    submit(mayor, own.path, lodging="temporary", lodging_place="Secret 2", next_step="Secret 3", note="Secret 4")
     photo = own.photos.create(name="Secret 5", type="image/png", content=b"")
     assert set(re.findall(r"Secret \d", client.get(own.private_path).text)) == {"Secret 1", "Secret 3"}
     assert client.get(f"{own.private_path}photos/{photo.pk}/").status_code == 404
@@ -134,7 +132,7 @@ def test_a_wrong_merge_is_undone_in_one_step(crew, recovery, mayor, client, url)
     other = factory.file(recovery, name="Noé Témoin", phone="0639980033", damage="uninhabitable", size=3)
     before = model_to_dict(first, exclude=["version"])
     mayor.post(url("file_command", other.pk), {"same": first.pk})
-    submit(client, other.private_path, "lodging", lodging="nowhere")
+    submit(client, other.private_path, lodging="nowhere")
     assert get_file(recovery, "Témoin").lodging == "nowhere"
     assert "Séparer" in mayor.get(first.path).text
     mayor.post(url("file_command", first.pk), {"separate": other.pk})
@@ -185,7 +183,7 @@ def test_an_erased_name_never_returns_and_opens_no_emergency(crew, recovery, may
     households.follow_registers()
     close_situation(situation=crew.room.situation, user=crew.mayor)
     assert finish_pending() == 0
-    submit(mayor, get_file(recovery, "Odile").path, "lodging", lodging="relatives")
+    submit(mayor, get_file(recovery, "Odile").path, lodging="relatives")
     before = town.tally(crew).states
     for job in (finish_pending, mentions.forget_erased, stays.pass_on_occupants, households.follow_registers):
         job()
@@ -201,7 +199,7 @@ def test_a_widow_stands_for_her_household_in_this_flood_and_the_next(crew, recov
     say(mayor, town.find(crew, "Henri"), "deceased")
     assert "Décédé" in mayor.post(url("find"), {"q": "henri"}).text
     answers = {"street": "2 route de Grimaud", "damage": "uninhabitable", "lodging": "relatives"}
-    submit(mayor, f"{url('new_file')}?case={henri.pk}", "name", **answers)
+    submit(mayor, f"{url('new_file')}?case={henri.pk}", **answers)
     file = get_file(recovery, "Fabre")
     assert (file.title, town.find(crew, "Jeanne").is_displaced) == ("Jeanne Fabre", True)
     declared = factory.file(recovery, name="Jeanne Fabre", phone="0639980014", **answers)
@@ -216,7 +214,7 @@ def test_a_widow_stands_for_her_household_in_this_flood_and_the_next(crew, recov
 def test_a_household_that_never_declared_gets_its_link_once(recovery, mayor, gateway):
     file = get_file(recovery, "Nizet")
     for damage in ("damaged", "uninhabitable"):
-        submit(mayor, file.path, "lodging", damage=damage)
+        submit(mayor, file.path, damage=damage)
     assert file.link_key in OutgoingSms.objects.get(number="+33639980031").text
 
 
@@ -224,7 +222,7 @@ def test_a_file_that_says_home_brings_its_case_home(crew, recovery, mayor):
     say(mayor, town.find(crew, "Aimé"), "left")
     say(mayor, town.find(crew, "Aimé"), "displaced")
     end_zone(zone=Zone.objects.get(), user=crew.mayor)
-    submit(mayor, get_file(recovery, "Aimé").path, "lodging", lodging="returned")
+    submit(mayor, get_file(recovery, "Aimé").path, lodging="returned")
     assert (town.tally(crew).rows["return"], town.find(crew, "Aimé").is_to_notify) == (0, False)
 
 
@@ -234,7 +232,7 @@ def test_erasing_one_partner_leaves_the_other_their_file(crew, recovery, mayor, 
         factory.file(recovery, name=name, description=f"Piano de {name}") for name in ("Marc Lambert", "Julie Renard")
     ]
     mayor.post(url("file_command", couple[1].pk), {"same": couple[0].pk})
-    submit(mayor, couple[0].path, "lodging", lodging="nowhere")
+    submit(mayor, couple[0].path, lodging="nowhere")
     before = files.count_files(recovery)
     leaver = couple.pop(erased)
     erasure.empty_files(recovery.files.filter(pk=leaver.pk))
@@ -247,11 +245,11 @@ def test_a_step_stays_with_its_own_link_through_a_merge_and_a_survey(crew, recov
     neighbour = factory.file(recovery, crew.mayor, name="Luc Dethier", street="3 chemin de la Court, appt 2")
     own = factory.file(recovery, street="3 chemin de la Court, appt 1", damage="uninhabitable")
     assert not own.may_be_duplicate
-    submit(mayor, own.path, "lodging", next_step="Médiation")
+    submit(mayor, own.path, next_step="Médiation")
     mark(crew, recovery, "3 Chemin de la Court", "damaged")
     assert get_file(recovery, "Modèle").is_checked
     mayor.post(url("file_command", own.pk), {"same": neighbour.pk})
-    submit(mayor, neighbour.path, "lodging")
+    submit(mayor, neighbour.path, "Enregistrer")
     assert ["Médiation" in client.get(each.private_path).text for each in (own, neighbour)] == [True, False]
 
 

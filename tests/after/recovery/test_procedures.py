@@ -22,7 +22,7 @@ from boucle.foundation.sms.models import OutgoingSms
 from tests.factories import accounts, groups, territories
 from tests.factories import recovery as factory
 from tests.factories.lesson_pages import client_for
-from tests.html_forms import read_form
+from tests.html_forms import submit
 
 GRANTED = {"decision": "granted", "published_on": "2026-05-05"}
 
@@ -46,7 +46,7 @@ def test_closing_offers_a_recovery_which_the_public_pages_then_lead_to(crew, may
     assert (
         start in mayor.post(reverse("moderation:situation_close", args=arguments), {"step": "close"}, follow=True).text
     )
-    mayor.post(start, dict(read_form(mayor.get(start), "starts_at")) | {"phenomena": ["wind"]})
+    submit(mayor, start, phenomena=["wind"])
     recovery = situation.recoveries.get()
     task = recovery.tasks.get()
     assert (task.title, round((task.due_at - task.created_at) / timedelta(days=1))) == ("Nettoyer les voies", 7)
@@ -128,7 +128,7 @@ def test_a_corrected_deadline_or_decision_is_sent_again_and_a_repeat_is_not(reco
 def test_the_paperwork_is_prefilled(crew, recovery, mayor, url):
     flood, hail = recovery.recognitions.all()
     checked = factory.file(recovery, crew.mayor, size=2)
-    factory.submit(mayor, checked.path, "lodging", recognition=flood.pk)
+    submit(mayor, checked.path, recognition=flood.pk)
     unchecked = factory.file(recovery, name="=1+1", size=1)
     assert "Léa Modèle" in read_pdf(mayor.get(url("certificate", checked.pk, "pdf")))
     assert mayor.get(url("certificate", unchecked.pk, "pdf")).status_code == 404
@@ -175,7 +175,7 @@ def test_costs_add_up_by_kind_and_keep_their_receipts(recovery, mayor, url):
 
 def test_a_recovery_does_not_end_while_a_file_is_open(recovery, mayor, url):
     assert mayor.post(url("close"), {"close": 1}, follow=True).context["recovery"].closed_at is None
-    factory.submit(mayor, url("close_file", recovery.files.get().pk), "note", note="Relogés")
+    submit(mayor, url("close_file", recovery.files.get().pk), note="Relogés")
     assert mayor.post(url("close"), {"close": 1}, follow=True).context["recovery"].closed_at is not None
 
 

@@ -19,7 +19,7 @@ from boucle.foundation.files.cells import kinds
 from tests import import_pages, scenes
 from tests.factories import addresses, dominos, initiatives
 from tests.foundation.files.workbooks import write_xlsx
-from tests.html_forms import read_form
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.django_db
 
@@ -245,9 +245,9 @@ def test_each_file_has_its_worksheet_and_columns_and_the_import_is_undone(client
     book = write_xlsx({"S": services, "D": [["Service", "Fournisseur"], ["a", "b"]]})
     sent = {name: SimpleUploadedFile("a.xlsx", book) for name in ("services", "needs")}
     sent["cuts"] = SimpleUploadedFile("c.csv", b"event,day,service,from,to\nSoir,2026-12-07,a,17:00,19:00")
-    page = client.get(url := client.post(reverse("dominos:import", args=[made.slug]), sent)["Location"])
-    for answer in ({"services-sheet": "S", "needs-sheet": "D", "preview": "1"}, {"services-column_2": "people"}):
-        page = client.post(url, read_form(page, "services-layout") | answer)
+    page = client.get(client.post(reverse("dominos:import", args=[made.slug]), sent)["Location"])
+    page = submit(client, page, **{"services-sheet": "S", "needs-sheet": "D", "preview": "1"})
+    page = submit(client, page, "Confirmer l’import", **{"services-column_2": "people"})
     assert import_pages.count(page) == {"new": 4} and made.services.get(code="b").people == 9
     import_pages.undo(client, page)
     assert not made.services.exists() and not made.schedules.exists()

@@ -23,6 +23,7 @@ from boucle.foundation.tasks.enums import TaskStatus
 from tests import scenes
 from tests.factories import accounts, contributions, plans
 from tests.factories import plan_active as plan_active_factories
+from tests.html_forms import read_form, submit
 from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
@@ -151,8 +152,7 @@ def test_unknown_objects_return_404(activation: Activation) -> None:
 
 def activate(client: Client, row: Scenario, **data: Any) -> Any:
     page = client.get(scenario_url("activate", row))
-    known = {name: page.context["form"][name].value() for name in ("name", "end_review_on", "form_key")}
-    return client.post(scenario_url("activate", row), known | {"nature": "exercise"} | data)
+    return submit(client, page, **{"nature": "exercise"} | data)
 
 
 def test_activating_by_page_leads_to_the_board(row: Scenario) -> None:
@@ -163,8 +163,8 @@ def test_activating_by_page_leads_to_the_board(row: Scenario) -> None:
 
 def test_the_same_form_again_leads_to_the_same_board(row: Scenario) -> None:
     client = manager_client(row)
-    key = "0190f5a0-0000-7000-8000-000000000001"
-    assert {activate(client, row, form_key=key).url for _ in range(2)} == {
+    page = client.get(scenario_url("activate", row))
+    assert {submit(client, page, nature="exercise").url for _ in range(2)} == {
         plan_url("board", Activation.objects.get().pk)
     }
 
@@ -182,7 +182,8 @@ def test_the_same_form_again_leads_to_the_same_board(row: Scenario) -> None:
     ],
 )
 def test_an_invalid_form_shows_errors_and_activates_nothing(row: Scenario, entered: dict[str, str], field: str) -> None:
-    page = activate(manager_client(row), row, **entered)
+    client, url = manager_client(row), scenario_url("activate", row)
+    page = client.post(url, read_form(client.get(url), "nature") | {"nature": "exercise"} | entered)
     assert (page.status_code, list(page.context["form"].errors)) == (422, [field])
     assert not Situation.objects.exists()
 

@@ -19,6 +19,7 @@ from tests import scenes
 from tests.before.plans.interview_helpers import draft_plan
 from tests.factories import accounts, contributions, plan_pages
 from tests.factories.documents import archive, docx, odt, paragraph, table
+from tests.html_forms import submit
 
 CASES = Path(__file__).parents[4] / "shared" / "data" / "cases" / "round4"
 needs_cases = pytest.mark.shared
@@ -37,7 +38,7 @@ def import_document(data, place=None):
     client = plan_pages.client_for(accounts.coordinator(place))
     url = client.post(reverse("plans:import_document", args=[place.slug]), {"file": SimpleUploadedFile("a", data)}).url
     page = client.get(url)
-    done = client.post(url, {field.name: field.value() or "" for field in page.context["form"]})
+    done = submit(client, page, url)
     assert done.status_code == 302, done.context["form"].errors
     return Plan.objects.latest("pk"), client, page.text
 

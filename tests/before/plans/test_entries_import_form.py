@@ -10,14 +10,14 @@ from tests import import_pages
 from tests.before.plans.entries_import_form_helpers import preview
 from tests.before.plans.entries_import_helpers import run_import
 from tests.factories import plan_entries
-from tests.html_forms import read_form
+from tests.html_forms import submit
 
 
 @pytest.mark.parametrize("content", engine.HEADERS)
 def test_every_guessed_column_survives_the_form(client, db, content):
     headers = [each.split("|")[0] for each in engine.HEADERS[content].values()]
-    address, page = preview(client, Content(content), ";".join(headers) + "\n" + ";".join(["Dojo"] * len(headers)))
-    guessed, again = page.context["report"], client.post(address, read_form(page, "layout"))
+    _address, page = preview(client, Content(content), ";".join(headers) + "\n" + ";".join(["Dojo"] * len(headers)))
+    guessed, again = page.context["report"], submit(client, page, preview=1)
     assert set(page.context["importer"].mapping.values()) == set(engine.HEADERS[content])
     assert again.context["report"] == guessed
     assert all(f'">{field}</option>' not in page.text for field in engine.HEADERS[content] if field != "discipline")
@@ -25,10 +25,9 @@ def test_every_guessed_column_survives_the_form(client, db, content):
 
 def test_positions_and_ticks_are_kept_and_a_cancelled_tick_is_reported(client, db):
     text = "Nom;Capacité assise;Accès PMR;Latitude;Longitude\nDojo;100;true;45.7331;4.9112"
-    address, page = preview(client, Content.REFUGES, text)
-    sent = read_form(page, "layout", tick="public")
-    assert "Cases décochées" in client.post(address, sent | {"column_1": ""}).text
-    client.post(address, sent | {"go": "1"})
+    _address, page = preview(client, Content.REFUGES, text)
+    assert "Cases décochées" in submit(client, page, public=True, column_1="", preview=1).text
+    import_pages.confirm(client, page, public=True)
     saved = Refuge.objects.values_list("seats", "access", "lat", "lon", "is_open").get()
     assert saved == (100, "Accès PMR : oui", 45.7331, 4.9112, True)
 

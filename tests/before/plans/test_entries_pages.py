@@ -18,6 +18,7 @@ from boucle.before.town.records.actions import editing as entries_editing
 from boucle.foundation.accounts.models import User
 from tests import scenes
 from tests.factories import accounts, addresses, plan_entries, plans
+from tests.html_forms import submit
 
 LISTS = [each.content for each in types.TYPES]
 SENT: dict[Content, dict[str, Any]] = {
@@ -184,9 +185,7 @@ def test_an_edit_conflict_shows_both_versions_then_allows_saving(db: None) -> No
     assert result.status_code == 422
     assert [word for word in ("Voirie, depuis hier", "entre-temps") if word not in page_text(result)] == []
     assert 'value="Laboratoire"' in result.content.decode()
-    version = re.search(r'name="seen" value="(\d+)"', result.content.decode())
-    assert version is not None
-    assert client.post(section_url(section, "entry", entry.pk), {**sent, "seen": version[1]}).status_code == 302
+    assert submit(client, result, service="Laboratoire").status_code == 302
     assert get_only_entry(section).version == 3
 
 

@@ -1,6 +1,7 @@
 """A village whose secretary has answered the questionnaire, and holds three roles."""
 
 from dataclasses import dataclass
+from urllib.parse import urlsplit
 
 import pytest
 from django.test import Client
@@ -14,6 +15,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions
+from tests.html_forms import submit
 
 ANSWERS = {
     "risks": {"hazards": ["flood"]},
@@ -51,20 +53,11 @@ class Village:
     def url(self, name, *args) -> str:
         return reverse(f"town:{name}", args=[self.place.slug, *args])
 
-    def fill(self, url, **changes):
-        """Return the values that a form's page shows, except for `changes`."""
-        form = self.client.get(url).context["form"]
-        fields = [
-            *form,
-            *(field for rows in getattr(form, "lists", {}).values() for row in rows for field in row.fields),
-        ]
-        shown = {field.html_name: "" if field.value() is None else field.value() for field in fields}
-        return {name: value for name, value in (shown | changes).items() if value not in (None, False)} | {
-            "has_rows": "1"
-        }
-
     def submit(self, url, **changes):
-        return self.client.post(url, self.fill(url, **changes))
+        """A changed name is questioned on the next page, which gets the answers to `name_change`."""
+        answers = {name: changes.pop(name) for name in list(changes) if name.endswith("name_change")}
+        page = submit(self.client, self.client.get(url), urlsplit(url).path, **changes)
+        return submit(self.client, page, urlsplit(url).path, **answers) if answers else page
 
     def step(self, name) -> str:
         return reverse("plans:interview", args=[self.place.slug], query={"step": name})

@@ -25,12 +25,15 @@ from tests.before.plans.interview_helpers import get_verdicts
 from tests.before.plans.village_helpers import get, read_pdf
 from tests.before.town.conftest import ANSWERS
 from tests.factories import accounts, plan_active, plans
+from tests.html_forms import list_forms, read_form, submit
 from tests.renamed_models import FormerApps
 from tests.roles import read_main
 
 
 def adopt(village, **changes):
-    return village.submit(reverse("plans:adopt", args=[village.plan.slug]), **changes)
+    page = village.client.get(reverse("plans:adopt", args=[village.plan.slug]))
+    [form] = [form for form in list_forms(page) if ("confirm" if "confirm" in changes else "on") in form.read()]
+    return submit(village.client, form, **changes)
 
 
 def test_six_submissions_adopt_a_private_plan_and_publish_only_its_leaflet(empty_village):
@@ -60,7 +63,8 @@ def test_six_submissions_adopt_a_private_plan_and_publish_only_its_leaflet(empty
 
 @pytest.mark.parametrize("changes", [{"seen": 1}, {"on": "2099-01-01"}])
 def test_a_refused_adoption_approves_and_publishes_nothing(village, changes):
-    assert adopt(village, **changes).status_code == 422
+    url = reverse("plans:adopt", args=[village.plan.slug])
+    assert village.client.post(url, read_form(village.client.get(url), "on") | changes).status_code == 422
     assert not village.plan.sections.exclude(reviewed_on=None).exists() and not Leaflet.objects.get().is_public
 
 
@@ -89,24 +93,22 @@ def test_the_command_post_is_an_exposed_place_and_the_call_out_names_it(village)
 
 
 def test_a_step_edits_the_list_and_may_be_sent_twice(village):
-    url, hall = village.step("places"), Refuge.objects.get()
-    data = village.fill(url, **{f"shelter_{hall.pk}-seats": 80, "shelter1-name": "Gymnase"})
-    assert [village.client.post(url, data).status_code for _ in range(2)] == [302, 302]
+    page, hall = village.client.get(village.step("places")), Refuge.objects.get()
+    typed = {f"shelter_{hall.pk}-seats": 80, "shelter1-name": "Gymnase"}
+    assert [submit(village.client, page, **typed).status_code for _ in range(2)] == [302, 302]
     assert list(Refuge.objects.values_list("name", "seats")) == [("Salle des fêtes", 80), ("Gymnase", None)]
 
 
 def test_roles_sent_twice_keep_their_numbers(empty_village):
-    url = empty_village.step("roles")
-    data = empty_village.fill(url, **ANSWERS["roles"])
-    assert [empty_village.client.post(url, data).status_code for _ in range(2)] == [302, 302]
+    page = empty_village.client.get(empty_village.step("roles"))
+    assert [submit(empty_village.client, page, **ANSWERS["roles"]).status_code for _ in range(2)] == [302, 302]
     assert (Holder.objects.count(), Role.objects.filter(contact__phone__gt="").count()) == (3, 6)
 
 
 def test_a_stale_step_undoes_nothing_and_saves_nothing(village):
-    url = village.step("roles")
-    stale = village.fill(url, **{"deputy-contact_name": "Eva Blanc"})
+    stale = village.client.get(village.step("roles"))
     village.edit("directory", village.role("Maire"), contact_phone="06 39 98 00 77")
-    page = village.client.post(url, stale)
+    page = submit(village.client, stale, **{"deputy-contact_name": "Eva Blanc"})
     assert page.status_code == 422 and "06 39 98 00 77" in page.text and "Eva Blanc" in page.text
     assert Role.objects.count() == 6
 

@@ -12,6 +12,7 @@ from boucle.foundation.territories.addresses import actions as addresses_actions
 from boucle.foundation.territories.models import KnownRisk
 from tests.before.town.conftest import ANSWERS
 from tests.factories import accounts, contributions
+from tests.html_forms import submit
 
 INES = "Inès Morel"
 
@@ -49,8 +50,9 @@ def test_a_number_is_changed_once_for_three_roles_and_a_successor_takes_one_role
 
 def test_two_edits_of_one_person_through_two_roles_show_the_conflict(village) -> None:
     first, second, _third = Role.objects.filter(contact__name=INES)
+    stale = village.client.get(village.url("edit", "directory", second.pk))
     village.edit("directory", first, contact_phone="06 39 98 00 22")
-    page = village.edit("directory", second, seen=second.version, contact_phone="06 39 98 00 33")
+    page = submit(village.client, stale, contact_phone="06 39 98 00 33")
     assert page.status_code == 422 and "06 39 98 00 22" in page.text and "06 39 98 00 33" in page.text
     assert list_numbers(village, INES) == ["06 39 98 00 22"] * 3
 

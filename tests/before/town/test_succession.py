@@ -7,6 +7,7 @@ from boucle.before.town.models import Role
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.models import OutgoingEmail
 from tests.factories import accounts, contributions
+from tests.html_forms import read_form
 
 INES = ("Inès Morel", "06 39 98 00 02", "ines@exemple.fr")
 PHONE = "06 39 98 00 55"
@@ -21,6 +22,12 @@ def rename(village, name, **answers):
     return village.edit("directory", village.role("Secrétariat"), contact_name=name, contact_phone=PHONE, **answers)
 
 
+def post_renaming(village, name, **unoffered):
+    url = village.url("edit", "directory", village.role("Secrétariat").pk)
+    shown = read_form(village.client.get(url), "contact_name")
+    return village.client.post(url, shown | {"contact_name": name, "contact_phone": PHONE} | unoffered)
+
+
 def give_account(place):
     member = accounts.coordinator(place)
     member.name, member.phone, member.email = INES
@@ -28,9 +35,9 @@ def give_account(place):
     return member
 
 
-@pytest.mark.parametrize("answer", [None, "departure", "?"])
+@pytest.mark.parametrize("answer", [[], "departure", "?"])
 def test_nothing_changes_without_one_of_the_offered_answers(village, answer):
-    page = rename(village, "Marie-Inès Morel", name_change=answer)
+    page = post_renaming(village, "Marie-Inès Morel", name_change=answer)
     assert list(page.context["form"].errors) == ["name_change"]
     assert 'value="correction"' in page.text and PHONE in page.text
     assert list_holders() == [INES] * 3
@@ -47,7 +54,7 @@ def test_a_correction_to_a_distant_name_changes_every_role(village):
 
 
 def test_the_released_box_still_names_a_successor(village):
-    rename(village, "Luc Roy", keeps_details="on")
+    post_renaming(village, "Luc Roy", keeps_details="on")
     assert list_holders() == [("Luc Roy", PHONE, INES[2]), INES, INES]
 
 
@@ -64,7 +71,7 @@ def test_access_ends_only_if_the_secretary_says_so_and_only_here(village, answer
 
 def test_a_conflict_ends_no_access(village):
     member = give_account(village.place)
-    assert rename(village, "Luc Roy", name_change="departure", contact_email="", seen=99).status_code == 422
+    assert post_renaming(village, "Luc Roy", name_change="departure", contact_email="", seen=99).status_code == 422
     assert member.scopes.exists()
 
 

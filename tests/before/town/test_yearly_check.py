@@ -14,6 +14,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import purge_contacts
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.models import OutgoingEmail
+from tests.html_forms import submit
 
 
 def later(days):
@@ -79,7 +80,7 @@ def test_a_holder_corrects_their_own_details_and_the_secretary_calls_the_others(
         assert link in OutgoingEmail.objects.get(contact=ines.contact).once["text"]
         shown = visitor.get(link)
         assert "06 39 98 00 02" in shown.text and "Odile" not in shown.text and "no-store" in shown["Cache-Control"]
-        thanks = visitor.post(link, shown.context["form"].initial | {"phone": "06 39 98 00 22"}, follow=True)
+        thanks = submit(visitor, shown, phone="06 39 98 00 22", follow=True)
         assert "Vos coordonnées sont confirmées" in thanks.text
         roles = Role.objects.filter(contact=ines.contact)
         assert {(each.contact.phone, each.checked_on) for each in roles} == {("06 39 98 00 22", clock.today())}

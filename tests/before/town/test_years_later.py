@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 import pytest
-from lxml import html
 
 from boucle.before.plans.adoption.actions import adopt_plan
 from boucle.before.plans.printing import annexes
@@ -12,6 +11,7 @@ from boucle.before.plans.queries import build_section_url
 from boucle.before.town.checks import queries
 from boucle.before.town.models import Role
 from boucle.foundation.core import clock
+from tests.html_forms import get_type, list_forms, submit
 
 
 def name_mayor(village, **typed):
@@ -21,14 +21,10 @@ def name_mayor(village, **typed):
 
 def confirm_every_list(village):
     village.client.force_login(village.user)
-    [form] = html.fromstring(village.client.get(village.url("check")).text).xpath(
-        "//form[contains(@action, 'confirm')]"
-    )
-    ticked = {}
-    for box in form.xpath(".//input[@type='checkbox']"):
-        ticked.setdefault(box.name, []).append(box.get("value"))
+    [form] = [form for form in list_forms(village.client.get(village.url("check"))) if "confirm" in form.get_action()]
+    ticked = {box.name: True for box in form.fields if get_type(box) == "checkbox"}
     assert len(ticked) > 1
-    village.client.post(form.action, ticked)
+    submit(village.client, form, **ticked)
 
 
 def test_a_second_role_typed_without_accents_has_the_members_number(empty_village):

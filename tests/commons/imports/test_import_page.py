@@ -12,8 +12,9 @@ from boucle.commons.imports.columns import Column
 from boucle.commons.imports.importer import Importer
 from boucle.commons.imports.report import Display
 from boucle.foundation.territories.models import Territory
-from tests import scenes
+from tests import import_pages, scenes
 from tests.factories import plan_active, plans
+from tests.html_forms import read_form, submit
 from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
@@ -31,14 +32,9 @@ def scenario(saved_scenario, client):
     return saved_scenario
 
 
-def submit(page, **changes):
-    fields = dict(read_main(page).node.find(".//form").form_values())
-    return page.client.post(page.request["PATH_INFO"], fields | changes)
-
-
 def upload(client, scenario, content):
     page = client.get(reverse("plans:chronology", args=[scenario.plan.slug, scenario.pk]))
-    return submit(page, file=SimpleUploadedFile("crue", content))
+    return submit(client, page, file=SimpleUploadedFile("crue", content))
 
 
 def list_titles(scenario):
@@ -62,8 +58,13 @@ def test_the_preview_saves_nothing_and_accounts_for_every_row_doubts_first(clien
     undated, repeated, *plain = read_main(page).names("listitem")
     assert "pas de date valide" in undated and "répète la ligne 3" in repeated and len(plain) == 2
     assert list_titles(scenario) == []
-    submit(page)
-    assert submit(page).context["report"].counts == {"new": 0, "updated": 0, "known": 3, "left_out": 1}
+    import_pages.confirm(client, page)
+    assert import_pages.confirm(client, page).context["report"].counts == {
+        "new": 0,
+        "updated": 0,
+        "known": 3,
+        "left_out": 1,
+    }
     assert list_titles(scenario) == ["Alerte", "Repli"]
 
 
@@ -73,38 +74,39 @@ def test_competing_columns_are_asked_about_even_without_a_preview(client, scenar
         reverse("plans:chronology", args=[scenario.plan.slug, scenario.pk]), {"file": file, "minutes": 60}
     )
     assert "Fait, Description ?" in read_main(page).text and list_titles(scenario) == []
-    submit(page, column_1="", column_2="what")
+    import_pages.confirm(client, page, column_1="", column_2="what")
     assert list_titles(scenario) == ["Le pont ferme"]
 
 
 @pytest.mark.parametrize("wrong", [{"minutes": "1"}, {"column_1": ""}, {"column_1": "unknown"}, {"sheet": "Absente"}])
 def test_a_wrong_choice_does_not_lose_the_file(client, scenario, wrong):
-    page = submit(upload(client, scenario, build_workbook()), **wrong)
+    preview = upload(client, scenario, build_workbook())
+    page = client.post(preview.request["PATH_INFO"], read_form(preview, "layout") | wrong)
     assert page.status_code == 422 and list_titles(scenario) == []
-    submit(page, minutes=60, column_1="what")
+    import_pages.confirm(client, submit(client, page, minutes=60, column_1="what", preview=1))
     assert list_titles(scenario) == ["Alerte", "Repli"]
 
 
 def test_a_struck_row_is_named_and_imported_only_on_request(client, scenario):
     page = upload(client, scenario, build_workbook())
     assert "Écartée" in read_main(page).get("listitem", "Rumeur").text
-    submit(page, keeps_withdrawn="on")
+    import_pages.confirm(client, page, keeps_withdrawn="on")
     assert "Rumeur" in list_titles(scenario)
 
 
 def test_another_worksheet_is_previewed_with_its_own_columns(client, scenario):
-    page = submit(upload(client, scenario, build_workbook()), sheet="Hiver")
+    page = submit(client, upload(client, scenario, build_workbook()), sheet="Hiver", preview=1)
     assert list_titles(scenario) == []
-    submit(page)
+    import_pages.confirm(client, page)
     assert list_titles(scenario) == ["Verglas"]
 
 
 def test_undo_removes_only_what_that_import_added(client, scenario):
-    submit(upload(client, scenario, EVENTS))
-    report = submit(upload(client, scenario, EVENTS + b"14/07/2021 08:30;Crue\n"))
-    submit(report, undo="cut short")
+    import_pages.confirm(client, upload(client, scenario, EVENTS))
+    report = import_pages.confirm(client, upload(client, scenario, EVENTS + b"14/07/2021 08:30;Crue\n"))
+    client.post(report.request["PATH_INFO"], {"undo": "cut short"})
     assert list_titles(scenario) == ["Alerte", "Crue", "Repli"]
-    submit(report)
+    import_pages.undo(client, report)
     assert list_titles(scenario) == ["Alerte", "Repli"]
 
 
@@ -112,7 +114,7 @@ def test_a_file_too_large_to_carry_is_asked_for_again(client, scenario, monkeypa
     monkeypatch.setattr(sheets, "MAX_CARRIED_BYTES", 10)
     page = upload(client, scenario, EVENTS)
     assert "choisissez-le de nouveau" in page.text
-    submit(page, file=SimpleUploadedFile("crue", EVENTS))
+    import_pages.confirm(client, page, file=SimpleUploadedFile("crue", EVENTS))
     assert list_titles(scenario) == ["Alerte", "Repli"]
 
 

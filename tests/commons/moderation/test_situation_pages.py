@@ -21,6 +21,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.commons.moderation.conftest import SignedIn
 from tests.factories import accounts, contributions, library, situations
+from tests.html_forms import read_form, submit
 
 pytestmark = pytest.mark.django_db
 
@@ -34,14 +35,6 @@ def place() -> Territory:
 
 def moderation_url(territory: Territory, name: str, *rest: str) -> str:
     return reverse(f"moderation:{name}", args=[territory.slug, *rest])
-
-
-def build_form_data(page: Any, **changes: Any) -> dict[str, Any]:
-    """Return what a browser would submit, with some fields changed."""
-    form = page.context["form"]
-    values = {name: form[name].value() for name in form.fields}
-    values |= {name: field.prepare_value(values[name]) for name, field in form.fields.items()}
-    return {name: "" if value is None else value for name, value in {**values, **changes}.items()}
 
 
 def test_templates_are_shown_then_a_form_with_their_texts(place: Territory, signed_in: SignedIn) -> None:
@@ -60,10 +53,10 @@ def test_a_coordinator_activates_from_a_template(
     situations.loaded()
     client = signed_in(accounts.coordinator(place))
     page = client.get(moderation_url(place, "situation_new") + "?template=canicule")
-    sent = build_form_data(page, name="Canicule d’août", guests="Rose@bron.example ; se soigner\n\nmax@bron.example")
+    typed = {"name": "Canicule d’août", "guests": "Rose@bron.example ; se soigner\n\nmax@bron.example"}
     with django_capture_on_commit_callbacks(execute=True):
-        answer = client.post(page.request["PATH_INFO"], sent)
-        again = client.post(page.request["PATH_INFO"], sent)
+        answer = submit(client, page, **typed)
+        again = submit(client, page, **typed)
     made = Situation.objects.get()
     assert answer["Location"] == again["Location"] == moderation_url(place, "situation", "canicule-d-aout")
     assert (made.name, made.nature, made.decision_hours) == ("Canicule d’août", Nature.REAL, 24)
@@ -94,7 +87,9 @@ def test_an_invalid_field_is_reported_and_all_input_preserved(
     situations.loaded()
     client = signed_in(accounts.coordinator(place))
     page = client.get(moderation_url(place, "situation_new"), {"template": "canicule"})
-    answer = client.post(page.request["PATH_INFO"], build_form_data(page, banner="Texte bien à moi", **{field: value}))
+    answer = client.post(
+        page.request["PATH_INFO"], read_form(page, "banner") | {"banner": "Texte bien à moi", field: value}
+    )
     assert answer.status_code == 422
     assert sentence in " ".join(answer.context["form"].errors[field])
     assert "Texte bien à moi" in answer.content.decode()
@@ -119,9 +114,7 @@ def test_texts_phase_and_end_review_change(place: Territory, signed_in: SignedIn
     made = situations.situation(place)
     client = signed_in(accounts.coordinator(place))
     page = client.get(moderation_url(place, "situation", made.slug))
-    client.post(
-        page.request["PATH_INFO"], build_form_data(page, banner="Le courant revient.", instructions="Une.\nDeux.")
-    )
+    submit(client, page, banner="Le courant revient.", instructions="Une.\nDeux.")
     client.post(moderation_url(place, "situation_phase", made.slug), {"phase": "after"})
     later = clock.today() + timedelta(days=40)
     client.post(moderation_url(place, "situation_end_review", made.slug), {"day": later.isoformat()})
@@ -136,11 +129,11 @@ def test_a_stale_form_preserves_the_input_and_can_be_resubmitted(place: Territor
     client = signed_in(coordinator)
     page = client.get(moderation_url(place, "situation", made.slug))
     situation.update_texts(situation=made, by=coordinator, banner="Une collègue était là.")
-    stale = client.post(page.request["PATH_INFO"], build_form_data(page, banner="Le mien."))
+    stale = submit(client, page, banner="Le mien.")
     assert stale.status_code == 422
     assert "These texts have changed" in stale.content.decode()
     assert "Le mien." in stale.content.decode()
-    client.post(page.request["PATH_INFO"], build_form_data(stale))
+    submit(client, stale, stale.request["PATH_INFO"])
     made.refresh_from_db()
     assert made.banner == "Le mien."
 

@@ -18,8 +18,8 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.commons.opendata.conftest import DATA
 from tests.commons.opendata.import_helpers import read, run_import
-from tests.commons.opendata.import_pages_helpers import get_default_mapping
 from tests.factories import accounts
+from tests.html_forms import submit
 
 CHOICES = runs.ImportChoices(publishes=True, default_theme="soins", source="list")
 RIVALS = "Nom;site_ville;site_cp;siege_cp\nHalle;Bressuire;79300;79000"
@@ -91,10 +91,10 @@ def test_the_preview_puts_doubts_first_and_offers_both_places(sevres, client):
     url = f"/t/{sevres.slug}/import/{run.uid}/"
     page = client.get(url).text
     assert page.index("Halle") < page.index("Préau") and client.get(url).context["map"]
-    client.post(url, get_default_mapping(client, url))
+    submit(client, url, **{"try": 1})
     jobs.process_imports()
     assert '<option value="Bressuire (79300)"' in client.get(url).text
-    client.post(url, get_default_mapping(client, url) | {"place_0": "Bressuire (79300)", "go": 1})
+    submit(client, url, place_0="Bressuire (79300)", go=1)
     jobs.process_imports()
     assert Contribution.objects.get(title="Halle", state="published").territory.name == "Bressuire"
 
@@ -103,7 +103,7 @@ def test_the_preview_puts_doubts_first_and_offers_both_places(sevres, client):
 def test_competing_columns_hold_their_rows_until_they_are_confirmed(sevres, client, answer):
     client.force_login(accounts.coordinator(sevres))
     url = f"/t/{sevres.slug}/import/{read(sevres, RIVALS, choices=CHOICES).uid}/"
-    client.post(url, get_default_mapping(client, url) | {"confirms_columns": answer, "go": 1})
+    submit(client, url, confirms_columns=answer, go=1)
     jobs.process_imports()
     assert Contribution.objects.get().state == ("published" if answer else "proposed")
 

@@ -15,6 +15,7 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution, Delivery
 from tests.commons.opendata.import_helpers import read, run_import
 from tests.factories import accounts, web
+from tests.html_forms import submit
 
 LIST = "Nom;Thème;Complet\nGymnase;logement;non\nFoyer;logement;non\n"
 
@@ -26,8 +27,7 @@ def partner(bron, client, monkeypatch):
         server.pages["/abris.csv"] = web.Reply(LIST.encode(), headers={"ETag": '"1"'})
         client.force_login(accounts.coordinator(bron))
         url = client.post("/t/bron/import/", {"url": server.address("/abris.csv"), "kind": "initiative"}).url
-        data = {field.name: field.value() or "" for field in client.get(url).context["form"]}
-        client.post(url, {**data, "hours": 1, "publishes": "on", "go": 1})
+        submit(client, url, hours=1, publishes="on", go=1)
         jobs.process_imports()
         yield server
 

@@ -10,8 +10,9 @@ from boucle.commons.opendata import jobs
 from boucle.commons.opendata.models import ImportRun
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
-from tests.commons.opendata.import_pages_helpers import get_default_mapping, upload
+from tests.commons.opendata.import_pages_helpers import upload
 from tests.factories import accounts
+from tests.html_forms import read_form, submit
 
 
 @pytest.fixture
@@ -24,15 +25,16 @@ def test_a_file_goes_from_upload_to_report(bron: Territory, office: Client) -> N
     answer = upload(office, bron)
     assert answer.status_code == 302
     address = answer["Location"]
-    entered = get_default_mapping(office, address)
-    assert (entered["column_0"], entered["column_2"], entered["theme_0"]) == ("title", "theme", "manger")
-    assert office.post(address, {**entered, "try": "1"}).status_code == 302
+    page = office.get(address)
+    entered = read_form(page, "column_0")
+    assert (entered["column_0"], entered["column_2"], entered["theme_0"]) == (["title"], ["theme"], ["manger"])
+    assert submit(office, page, **{"try": 1}).status_code == 302
     assert b"<progress" in office.get(address).content
     jobs.process_imports()
     assert Contribution.objects.count() == 0
     tried = office.get(address)
     assert "chronobiologie" in tried.content.decode()
-    office.post(address, {**entered, "theme_1": "soins", "go": "1"})
+    submit(office, tried, theme_1="soins", go=1)
     jobs.process_imports()
     report = office.get(address)
     assert report.status_code == 200
@@ -44,7 +46,7 @@ def test_a_file_goes_from_upload_to_report(bron: Territory, office: Client) -> N
 
 def test_the_progress_leads_to_the_report_when_it_is_done(bron: Territory, office: Client) -> None:
     address = upload(office, bron)["Location"]
-    office.post(address, {**get_default_mapping(office, address), "go": "1"})
+    submit(office, address, go=1)
     assert "HX-Redirect" not in office.get(f"{address}progress/").headers
     jobs.process_imports()
     assert office.get(f"{address}progress/")["HX-Redirect"] == address
@@ -52,7 +54,7 @@ def test_the_progress_leads_to_the_report_when_it_is_done(bron: Territory, offic
 
 def test_a_title_column_is_needed(bron: Territory, office: Client) -> None:
     address = upload(office, bron)["Location"]
-    answer = office.post(address, {**get_default_mapping(office, address), "column_0": "", "go": "1"})
+    answer = submit(office, address, column_0="", go=1)
     assert answer.status_code == 422
     assert Contribution.objects.count() == 0
 
@@ -68,7 +70,7 @@ def test_a_file_that_cannot_be_read_is_refused_beside_its_field(
 
 def test_an_import_can_be_cancelled_and_deleted(bron: Territory, office: Client) -> None:
     address = upload(office, bron)["Location"]
-    office.post(address, {**get_default_mapping(office, address), "go": "1"})
+    submit(office, address, go=1)
     office.post(f"{address}forget/")
     assert ImportRun.objects.get().stage == "stopped"
     office.post(f"{address}forget/")

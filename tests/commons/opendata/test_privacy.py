@@ -11,8 +11,9 @@ from boucle.commons.opendata import jobs
 from boucle.commons.opendata.engine import privacy
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
-from tests.commons.opendata.import_pages_helpers import get_default_mapping, upload
+from tests.commons.opendata.import_pages_helpers import upload
 from tests.factories import accounts
+from tests.html_forms import read_form
 
 pytestmark = pytest.mark.essential
 
@@ -61,7 +62,7 @@ def test_the_command_holds_a_row_with_a_mobile_until_asked(bron: Territory, tmp_
 def test_the_page_takes_the_choice_only_after_a_preview(bron: Territory, client: Client, has_preview: bool) -> None:
     client.force_login(accounts.coordinator(bron))
     url = upload(client, bron, WITH_MOBILE)["Location"]
-    data = {**get_default_mapping(client, url), "publishes": "on", "publishes_personal_data": "on"}
+    data = {**read_form(client.get(url), "column_0"), "publishes": "on", "publishes_personal_data": "on"}
     if has_preview:
         client.post(url, data)
         jobs.process_imports()

@@ -52,7 +52,7 @@ def test_a_tip_has_its_authors_ages_and_goes_to_the_childrens_referent(lyon, cli
     children = Theme.objects.get(slug="enfants")
     accounts.referent(lyon, children)
     url = f"/t/{lyon.slug}/propose/?public=ages_3_5"
-    blank = dict(read_form(client.get(url), "title"))
+    blank = read_form(client.get(url), "title")
     client.post(url, initiatives.build_form_data(title="Ombres", theme=blank["theme"], audiences=blank["audiences"]))
     tip = Contribution.objects.get(title="Ombres")
     assert (tip.asked_theme, tip.initiative.audiences & 512) == (children, 512)

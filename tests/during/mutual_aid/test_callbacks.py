@@ -16,6 +16,7 @@ from tests import scenes
 from tests.factories import accounts
 from tests.factories import mutual_aid as mutual_aid_factories
 from tests.factories.mutual_aid import read, staff_path
+from tests.html_forms import submit
 
 LANDLINE = "04 65 71 20 01"
 
@@ -31,8 +32,11 @@ def staff(place: Territory, client: Client) -> Client:
     return client
 
 
-def press(staff: Client, need: Need, do: str, **data: object) -> str:
-    return read(staff, f"{staff_path(need)}do/", do=do, **data)
+def press(staff: Client, need: Need, do: str, **typed: object) -> str:
+    view = {"view": "close"} if do in ("met", "unmet") else {}
+    page = submit(staff, staff.get(staff_path(need), view), do=do, follow=True, **typed)
+    assert page.status_code == 200
+    return page.text
 
 
 def call(staff: Client, need: Need, do: str = "unanswered", times: int = 1) -> None:
@@ -116,7 +120,8 @@ def test_a_warning_stays_until_it_is_delivered(place: Territory, staff: Client) 
     assert "a eu le nom, l’adresse" in read(staff, f"/t/{place.slug}/neighbours/board/callbacks/")
     press(staff, need, "met")
     assert list_pending(need) == [Event.PAUSED, Event.ENDED]
-    press(staff, need, "called", notification=need.notifications.get(event=Event.PAUSED, is_for_helper=False).pk)
+    shown = need.notifications.get(event=Event.PAUSED, is_for_helper=False)  # by a page opened before the other
+    read(staff, f"{staff_path(need)}do/", do="called", notification=shown.pk)
     assert list_pending(need) == [Event.ENDED]
 
 

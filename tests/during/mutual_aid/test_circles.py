@@ -13,9 +13,9 @@ from boucle.foundation.core import clock
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.during.mutual_aid.circles_helpers import fill
 from tests.factories import accounts
 from tests.factories import mutual_aid as mutual_aid_factories
+from tests.html_forms import submit
 
 
 @scenes.scene
@@ -25,7 +25,9 @@ def place() -> Territory:
 
 def test_neighbours_of_a_building_ask_and_answer_among_themselves(place: Territory) -> None:
     odile, sami = Client(), Client()
-    opened = fill(odile, f"/t/{place.slug}/neighbours/circle/", name="12 rue du Lavoir", nickname="Odile, 3e")
+    opened = submit(
+        odile, f"/t/{place.slug}/neighbours/circle/", name="12 rue du Lavoir", nickname="Odile, 3e", follow=True
+    ).text
     assert "Vous êtes seul ici" in opened
     circle = Circle.objects.get()
     address = f"/circle/{circle.code}/"
@@ -34,7 +36,7 @@ def test_neighbours_of_a_building_ask_and_answer_among_themselves(place: Territo
     wrong = sami.post("/circle/", {"code": "ZZZZZZ"})
     assert wrong.status_code == 422 and "Ce code n’ouvre rien" in wrong.content.decode().replace("\xa0", " ")
     assert sami.post("/circle/", {"code": f" {circle.code.lower()}"}).url == address  # type: ignore[attr-defined]  # a redirection
-    fill(sami, address, nickname="Sami, rez-de-chaussée")
+    submit(sami, address, nickname="Sami, rez-de-chaussée")
     odile.post(f"{address}write/", {"text": "Qui a une échelle ?"})
     assert "échelle" in mutual_aid_factories.read(sami, address) and "échelle" not in mutual_aid_factories.read(
         Client(), address
@@ -55,17 +57,17 @@ def test_neighbours_of_a_building_ask_and_answer_among_themselves(place: Territo
 
 @pytest.mark.parametrize("typed", [{"name": "", "nickname": "Odile"}, {"name": "La place", "nickname": ""}])
 def test_a_circle_requires_a_name_and_a_founder(place: Territory, typed: dict[str, str]) -> None:
-    fill(Client(), f"/t/{place.slug}/neighbours/circle/", **typed)
+    submit(Client(), f"/t/{place.slug}/neighbours/circle/", **typed)
     assert not Circle.objects.exists()
 
 
 def open_with_sami(place: Territory) -> tuple[Client, Client, str]:
     """Odile opened the circle and wrote in it before Sami joined."""
     odile, sami = Client(), Client()
-    fill(odile, f"/t/{place.slug}/neighbours/circle/", name="12 rue du Lavoir", nickname="Odile")
+    submit(odile, f"/t/{place.slug}/neighbours/circle/", name="12 rue du Lavoir", nickname="Odile")
     address = f"/circle/{Circle.objects.get().code}/"
     odile.post(f"{address}write/", {"text": "Je pars en vacances en août"})
-    fill(sami, address, nickname="Sami")
+    submit(sami, address, nickname="Sami")
     return odile, sami, address
 
 
@@ -83,7 +85,7 @@ def test_a_removed_member_comes_back_only_with_approval(place: Territory) -> Non
         sami, f"{address}member/{keeper.pk}/", do="remove"
     )
     mutual_aid_factories.read(odile, f"{address}member/{member.pk}/", do="remove")
-    assert "doit vous accepter" in fill(sami, address, nickname="Autre")
+    assert "doit vous accepter" in submit(sami, address, nickname="Autre", follow=True).text
     assert sami.post(f"{address}write/", {"text": "Me revoilà"}).status_code == 404
     mutual_aid_factories.read(odile, f"{address}member/{Member.objects.get(is_pending=True).pk}/", do="approve")
     assert "Me revoilà" in mutual_aid_factories.read(sami, f"{address}write/", text="Me revoilà")
@@ -134,5 +136,5 @@ def test_a_note_is_carried_into_the_request_form(place: Territory) -> None:
 def test_a_network_that_opens_too_many_circles_is_throttled(place: Territory, monkeypatch) -> None:
     monkeypatch.setattr(guard_rules, "BLOCK_THRESHOLD", 1)
     url = f"/t/{place.slug}/neighbours/circle/"
-    fill(Client(), url, name="12 rue du Lavoir", nickname="Sami")
+    submit(Client(), url, name="12 rue du Lavoir", nickname="Sami")
     assert Client().post(url, {"name": "La place", "nickname": "Odile"}).status_code == 429

@@ -12,9 +12,9 @@ from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.during.mutual_aid.circles_helpers import fill
 from tests.factories import accounts
 from tests.factories import mutual_aid as mutual_aid_factories
+from tests.html_forms import submit
 
 
 @scenes.scene
@@ -39,7 +39,7 @@ def test_a_call_is_answered_compared_and_decided(place: Territory, client: Clien
             "organisation": name,
             "email": f"{name}@exemple.fr",
         }
-        assert "nous avons bien reçu votre réponse" in fill(Client(), page, **answers)
+        assert "nous avons bien reçu votre réponse" in submit(Client(), page, **answers, follow=True).text
     first, second = Application.objects.all()
     grid = f"{page}grid/"
     marked = {f"mark_{first.pk}_0": 3, f"mark_{first.pk}_1": 9, f"reason_{first.pk}": "Proche du tram"}
@@ -63,7 +63,7 @@ def test_an_incomplete_answer_shows_what_is_missing(place: Territory, missing: s
         created_at=clock.now(),
     )  # fmt: skip
     answers = {"answer_0": "Oui", "answer_1": "80", "organisation": "MJC", "email": "mjc@exemple.fr"}
-    fill(Client(), f"/interest/{call.pk}/", **{**answers, missing: ""})
+    submit(Client(), f"/interest/{call.pk}/", **{**answers, missing: ""})
     assert not Application.objects.exists()
 
 

@@ -25,6 +25,7 @@ from tests import scenes
 from tests.factories import accounts
 from tests.factories import mutual_aid as mutual_aid_factories
 from tests.factories.mutual_aid import read
+from tests.html_forms import open_page, submit
 
 CANARIES = ("Odile", "odile@exemple.fr", "04 00 00 00 07", "rue des Canaris", "Monter mes courses")
 ASKED = {
@@ -242,16 +243,11 @@ def test_home_visits_and_childcare_require_a_verified_helper(place: Territory) -
 
 
 def test_a_helper_offers_pauses_and_resumes(place: Territory, client: Client) -> None:
-    address = f"/t/{place.slug}/neighbours/offer/"
-    page = read(client, address)
-    typed = {
-        **{name: page.partition(f'name="{name}" value="')[2].partition('"')[0] for name in ("key", "stamp")},
-        "themes": ["manger"], "means": "foot", "people": 1, "phone": "04 00 00 00 08", "is_adult": "on",
-    }  # fmt: skip
-    with clock.freeze(clock.now() + timedelta(minutes=1)):
-        paid = client.post(address, {**typed, "text": "20 € de l’heure"})
-        assert paid.status_code == 422 and "est gratuite" in paid.content.decode()
-        receipt = read(client, address, **typed)
+    page = open_page(client, f"/t/{place.slug}/neighbours/offer/")
+    typed = {"themes": ["manger"], "means": "foot", "people": 1, "phone": "04 00 00 00 08", "is_adult": "on"}
+    paid = submit(client, page, **typed, text="20 € de l’heure")
+    assert paid.status_code == 422 and "est gratuite" in paid.content.decode()
+    receipt = submit(client, page, **typed, follow=True).text
     own = "/neighbours/offer/" + receipt.partition("/neighbours/offer/")[2].partition("/")[0] + "/"
     assert "Personne ne vous sollicite avant" in read(client, f"{own}rest/", do="rest")
     assert "Nous vous sollicitons quand un voisin a besoin de ce type" in read(client, f"{own}rest/", do="again")

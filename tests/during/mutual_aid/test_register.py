@@ -19,7 +19,7 @@ from tests import import_pages, scenes
 from tests.conftest import SHARED
 from tests.factories import accounts, mutual_aid
 from tests.foundation.files.workbooks import write_xlsx
-from tests.html_forms import read_form
+from tests.html_forms import submit
 
 URL = "/t/bron/neighbours/register/"
 
@@ -207,10 +207,7 @@ def test_the_preview_saves_nothing_and_columns_can_be_chosen(staff):
     file = io.BytesIO("Nom;Tel;Où;Revenus\nIda Roux;0465712001;1 rue Basse;900\n".encode())
     page = staff.post(URL, {"list": file, "preview": "1"})
     assert '<option value="" selected>nom de la personne</option>' in page.text and not Contact.objects.exists()
-    sent = {"column_2": ["street"], "column_3": ["ignored"]}
-    for name, value in re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', page.text):
-        sent.setdefault(name, []).append(value)
-    staff.post(URL, sent)
+    submit(staff, page, column_2="street", column_3="ignored", go=1)
     assert list(RegisteredPerson.objects.values_list("contact__street", "remarks")) == [("1 rue Basse", "")]
 
 
@@ -221,7 +218,7 @@ def test_a_second_list_erases_nothing_and_its_preview_says_what_changes(staff):
     page = staff.post(URL, {"list": io.BytesIO(second.encode()), "preview": "1"})
     assert "déjà au registre" in page.text and "sous oxygène [valeur précédente" in page.text
     assert "diabétique" not in RegisteredPerson.objects.get().remarks
-    assert "sous oxygène [valeur précédente" in staff.post(URL, read_form(page, "file_content")).text
+    assert "sous oxygène [valeur précédente" in submit(staff, page, go=1).text
     assert "aucun changement" in upload(staff, second)
     remarks = RegisteredPerson.objects.get().remarks
     assert remarks.count("[") == 2 and "16 91" in remarks and Callee(known=remarks).is_on_life_support

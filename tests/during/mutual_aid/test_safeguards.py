@@ -25,6 +25,7 @@ from tests import scenes
 from tests.factories import accounts
 from tests.factories import mutual_aid as mutual_aid_factories
 from tests.factories.mutual_aid import read, staff_path
+from tests.html_forms import submit
 
 CALM = {"text": "Un pack d'eau", "theme": "manger", "cares": "none"}
 
@@ -140,12 +141,9 @@ def test_a_suspended_volunteer_who_signs_up_again_is_promised_nothing(place: Ter
     volunteers_actions.suspend(
         offer=mutual_aid_factories.offer(place, phone="04 00 00 00 08")[0], user=None, reason="Menaces"
     )
-    path = f"/t/{place.slug}/neighbours/offer/"
-    page = read(client, path)
-    hidden = {name: page.partition(f'name="{name}" value="')[2].partition('"')[0] for name in ("key", "stamp")}
-    with clock.freeze(clock.now() + timedelta(minutes=1)):
-        page = read(client, path, **hidden, themes="manger", means="foot", people=1, phone="0400000008", is_adult="on")
-    assert "solliciterons" not in page and "aucune demande" in page
+    typed = {"themes": "manger", "means": "foot", "people": 1, "phone": "0400000008", "is_adult": "on"}
+    page = submit(client, f"/t/{place.slug}/neighbours/offer/", follow=True, **typed)
+    assert page.status_code == 200 and "solliciterons" not in page.text and "aucune demande" in page.text
 
 
 def test_a_number_is_a_code_unless_its_context_explains_it() -> None:

@@ -20,6 +20,7 @@ from tests import scenes
 from tests.factories import accounts, contributions
 from tests.factories import mutual_aid as factories
 from tests.factories.mutual_aid import read, staff_path
+from tests.html_forms import submit
 
 LANDLINE = "04 65 71 20 01"
 
@@ -41,30 +42,26 @@ def agree(place: Territory, need: Need, name: str) -> Match:
     return factories.agreed(need, helper)
 
 
+def open_callbacks(staff: Client, place: Territory):
+    return staff.get(f"/t/{place.slug}/neighbours/board/callbacks/")
+
+
 def read_callbacks(staff: Client, place: Territory) -> str:
     return read(staff, f"/t/{place.slug}/neighbours/board/callbacks/")
-
-
-def submit(staff: Client, need: Need, page: str, do: str) -> str:
-    """Press a button on the only card of `page`."""
-    data: dict[str, list[str]] = {}
-    for name, value in re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', page):
-        data.setdefault(name, []).append(value)
-    return read(staff, f"{staff_path(need)}do/", do=do, **data)
 
 
 def test_one_card_names_each_volunteer_in_order(place: Territory, staff: Client) -> None:
     need, _ = factories.need(place, email="", phone=LANDLINE)
     first = agree(place, need, "Kevin")
     workflow.end_match(first, "absent")
-    submit(staff, need, read_callbacks(staff, place), "unanswered")
+    submit(staff, open_callbacks(staff, place), do="unanswered")
     reports.report_match(match=first, is_helper=False)
     assert "Ne faites pas entrer Kevin" in select_callbacks().get().text
     agree(place, need, "Inès")
     page = read_callbacks(staff, place)
     assert page.count('id="callback-') == 1 and "nous cherchons" not in page
     assert page.index("Kevin ne viendra pas. Ne faites pas entrer Kevin.") < page.index("Inès a accepté")
-    assert "Personne à rappeler" in submit(staff, need, page, "called")
+    assert "Personne à rappeler" in submit(staff, open_callbacks(staff, place), do="called", follow=True).text
     assert "Merci" not in first.notifications.get(event=Event.ENDED, is_for_helper=True).text
 
 
@@ -135,17 +132,18 @@ def test_somebody_with_only_an_address_is_visited(place: Territory, staff: Clien
     workflow.answer_match(match=match, is_helper=True, agrees=True)
     page = read_callbacks(staff, place)
     assert "Visite à faire" in page and "7 rue des Canaris" in page
-    assert "Sami a accepté" in submit(staff, need, page, "yes") and Need.objects.get().stage == Stage.GOING
+    page = submit(staff, open_callbacks(staff, place), do="yes", follow=True).text
+    assert "Sami a accepté" in page and Need.objects.get().stage == Stage.GOING
 
 
 def test_a_form_submitted_twice_counts_one_call(place: Territory, staff: Client) -> None:
     need, _ = factories.need(place, email="", phone=LANDLINE)
     agree(place, need, "Inès")
-    page = read_callbacks(staff, place)
-    submit(staff, need, page, "unanswered")
-    page = submit(staff, need, page, "unanswered")
+    page = open_callbacks(staff, place)
+    submit(staff, page, do="unanswered")
+    page = submit(staff, page, do="unanswered", follow=True)
     assert select_callbacks().get().unanswered == 1
-    submit(staff, need, page, "unanswered")
+    submit(staff, page, do="unanswered")
     assert select_callbacks().get().unanswered == 2
 
 

@@ -6,9 +6,9 @@ from django.test.signals import template_rendered
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.actions import bump_revision
 from tests.factories import rooms
-from tests.html_forms import read_form
+from tests.html_forms import read_form, submit
 
-ANSWERS = {"address": "3 rue du Lac", "phone": "0639980001", "in_danger": "no", "theme": "manger"}
+ANSWERS = {"address": "3 rue du Lac", "phone": "0639980001", "what": "need", "theme": "manger"}
 
 
 @pytest.fixture
@@ -40,7 +40,7 @@ def test_visitors_of_a_cached_form_each_have_their_own_tokens(front, url):
     assert len({read_form(page, "text")["key"][0] for page in pages}) == 3
     for number, (visitor, page) in enumerate(zip(visitors, pages, strict=True)):
         assert "no-store" in page["Cache-Control"] and "ETag" not in page
-        assert visitor.submit(page, "text", **ANSWERS, text=f"La cave numéro {number} est inondée").status_code == 200
+        assert submit(visitor, page, **ANSWERS, text=f"La cave numéro {number} est inondée").status_code == 200
     assert Contribution.objects.filter(text__startswith="La cave numéro").count() == 3
 
 

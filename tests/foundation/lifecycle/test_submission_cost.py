@@ -20,9 +20,11 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.queries import get_current_situation
 from tests import scenes
 from tests.factories import rooms
+from tests.html_forms import submit
 
 REPORT, ASK = "report/", "neighbours/ask/"
-ANSWERS = {"text": "Des courses à porter", "address": "3 rue du Lac", "in_danger": "no", "theme": "manger"}
+WHAT = {REPORT: "information", ASK: "need"}
+ANSWERS = {"text": "Des courses à porter", "address": "3 rue du Lac", "theme": "manger"}
 
 
 @scenes.scene
@@ -36,9 +38,10 @@ def place(crew):
     return crew.room.situation.territory
 
 
-def submit(place, page, phone, client=None, **answers):
-    form = {**ANSWERS, "key": uuid.uuid4(), "stamp": sign_timestamp(), "phone": phone, **answers}
-    response = (client or Client()).post(f"/t/{place.slug}/{page}", form)
+def send(place, page, phone, client=None, **answers):
+    client = client or Client()
+    typed = ANSWERS | {"what": WHAT[page], "phone": phone} | answers
+    response = submit(client, client.get(f"/t/{place.slug}/{page}"), **typed)
     assert response.status_code == 200
     return response
 
@@ -49,10 +52,11 @@ def list_statements(run):
 
 
 @pytest.mark.parametrize(("page", "limit"), [(REPORT, 15), (ASK, 16)])
-def test_a_form_and_its_receipt_run_few_statements(place, page, limit):
-    submit(place, page, "0639980001")
+def test_a_form_and_its_receipt_run_few_statements(place, client, page, limit):
+    send(place, page, "0639980001")
+    blank = client.get(f"/t/{place.slug}/{page}")
     with CaptureQueriesContext(connection) as run:
-        submit(place, page, "0639980002")
+        assert submit(client, blank, **ANSWERS, what=WHAT[page], phone="0639980002").status_code == 200
     assert len(list_statements(run)) <= limit
 
 
@@ -71,7 +75,7 @@ def test_an_api_proposal_runs_few_statements(place, client):
 
 @pytest.mark.parametrize("page", [REPORT, ASK])
 def test_each_author_of_a_shared_receipt_gets_their_own_reference_and_link(place, page):
-    receipts = [submit(place, page, f"063998000{number}", due_on="2099-01-01") for number in range(2)]
+    receipts = [send(place, page, f"063998000{number}", due_on="2099-01-01") for number in range(2)]
     assert [any("receipt" in part.name for part in each.templates) for each in receipts] == [True, False]
     rows = [queries.find_by_secret(re.search(r"([^/]+)/</code>", each.text)[1]) for each in receipts]
     assert [[row.reference in each.text for row in rows] for each in receipts] == [[True, False], [False, True]]
@@ -79,16 +83,16 @@ def test_each_author_of_a_shared_receipt_gets_their_own_reference_and_link(place
 
 
 def test_a_receipt_is_not_shared_with_another_deadline_a_repeat_or_a_member(place, crew, client):
-    submit(place, ASK, "0639980001", due_on="2099-01-01")
-    assert "mars" in submit(place, ASK, "0639980002", due_on="2099-03-01").text
-    assert "<code>" not in submit(place, ASK, "0639980001", due_on="2099-01-01").text
+    send(place, ASK, "0639980001", due_on="2099-01-01")
+    assert "mars" in send(place, ASK, "0639980002", due_on="2099-03-01").text
+    assert "<code>" not in send(place, ASK, "0639980001", due_on="2099-01-01").text
     client.force_login(crew.mayor)
-    assert submit(place, ASK, "0639980003", client, due_on="2099-01-01").templates
+    assert send(place, ASK, "0639980003", client, due_on="2099-01-01").templates
 
 
 def test_a_repeated_request_is_recognised_however_its_number_is_written(place):
     for phone in ("06.39.98.00.01", "+33 6 39 98 00 01", "0639980001", "0199980001"):
-        submit(place, ASK, phone)
+        send(place, ASK, phone)
     assert Need.objects.count() == 2
 
 
@@ -113,6 +117,10 @@ def test_nothing_is_stored_if_the_callback_of_a_proposal_fails(place):
 
 
 def test_an_emergency_never_shares_the_receipt_of_an_ordinary_request(place):
-    answers = ["no", "yes", "yes", "no"]
-    pages = [submit(place, ASK, f"063998000{at}", in_danger=answer).text for at, answer in enumerate(answers)]
+    """Only the released form makes an emergency of a request: today's sends it to the crisis room."""
+    forms = [
+        ANSWERS | {"key": uuid.uuid4(), "stamp": sign_timestamp(), "phone": f"063998000{at}", "in_danger": answer}
+        for at, answer in enumerate(["no", "yes", "yes", "no"])
+    ]
+    pages = [Client().post(f"/t/{place.slug}/{ASK}", form).text for form in forms]
     assert ["112" in re.search("<title>[^<]*", page)[0] for page in pages] == [False, True, True, False]

@@ -11,6 +11,7 @@ from boucle.before.town.models import Finding, HazardZone
 from tests.factories import accounts, contributions, layers
 from tests.factories.layers import X, Y, square
 from tests.factories.lesson_pages import client_for
+from tests.html_forms import submit
 from tests.site.public_data.conftest import PAGE
 
 FLOOD = ([square()], {"NOMRISQUE": "Inondation", "SOUMISALEA": "oui"})
@@ -21,18 +22,17 @@ COLOURS = [([square()], {"ZONE": "rouge"}), ([square(X + 600)], {"ZONE": "blanch
 IN_DEGREES = [([square(4.9 + index / 100, 45.73, 0.004)], row) for index, (_rings, row) in enumerate(MIXED)]
 
 
-def send(site, content, name="PPR"):
-    data = {"name": name, "hazard": "flood", "is_public": "on", "file": SimpleUploadedFile("a", content)}
+def send(site, content, name="PPR", is_public="on"):
+    data = {"name": name, "hazard": "flood", "is_public": is_public, "file": SimpleUploadedFile("a", content)}
     return site.client.post(site.url("zones"), data, follow=True)
 
 
 def answer(site, page, hazards=(), **changes):
-    """Post the form as it is shown, with a hazard for the classes whose label has a word."""
-    form = page.context["form"]
-    data = {field.name: field.value() or "" for field in form}
+    """Submit the form, with a hazard for the classes whose label has a word."""
+    chosen = {}
     for word, hazard in dict(hazards).items():
-        data |= {field.name: hazard for field in form if word in field.label}
-    return site.client.post(page.wsgi_request.get_full_path(), data | changes, follow=True)
+        chosen |= {field.name: hazard for field in page.context["form"] if word in field.label}
+    return submit(site.client, page, page.request["PATH_INFO"], follow=True, **chosen | changes)
 
 
 def list_zones():
@@ -123,7 +123,9 @@ def test_public_data_hands_a_zoning_to_the_zone_form(site, dataset, kind):
     assert not Finding.objects.exists()
     start = f"{site.url('zones')}?layer="
     key = site.client.get(PAGE).text.split(start)[1].partition('"')[0]
-    page = answer(site, site.client.get(start + key), system="EPSG:2154", show="1")
+    page = site.client.get(start + key)
+    if 'name="system"' in page.text:
+        page = answer(site, page, system="EPSG:2154", show="1")
     answer(site, page, {"A. ": "flood"}, name="PPR")
     assert list_zones() == [("PPR", "flood", 1)]
 
@@ -138,7 +140,7 @@ def test_public_data_reads_its_own_layers_as_shapefiles(site, dataset, row):
 
 def test_a_layer_sent_again_stays_public(site):
     for is_public in ("on", ""):
-        answer(site, send(site, layers.zipped(COLOURS)), {"ZONE": "flood"}, is_public=is_public)
+        answer(site, send(site, layers.zipped(COLOURS), is_public=is_public), {"ZONE": "flood"})
     assert HazardZone.objects.get().is_public
 
 

@@ -1,8 +1,6 @@
 """A simulated participant who only follows their emails: opens the link, fills in the form, presses the main button."""
 
 import re
-from dataclasses import dataclass, field
-from html.parser import HTMLParser
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -11,63 +9,16 @@ from django.core import mail
 from django.test import Client
 
 from boucle.foundation.messages import jobs
+from tests.html_forms import Form, get_type, submit
+from tests.roles import read_main
 
 LINK = re.compile(r"https?://\S+")
 MAX_CLICKS = 12
-ACTION_HEADINGS = {"entrer", "envoyer", "faire"}
-Fields = dict[str, list[str]]
-
-
-@dataclass
-class Form:
-    """What a form would send as it stands; `asked`: names that a person fills or chooses."""
-
-    action: str
-    sent: Fields = field(default_factory=dict)
-    asked: dict[str, list[str]] = field(default_factory=dict)
-    buttons: list[tuple[str, str]] = field(default_factory=list)
-
-
-class Page(HTMLParser):
-    """What the page asks: its answer form, the forms of its action section, and links that look like buttons."""
-
-    def __init__(self, text: str) -> None:
-        super().__init__()
-        self.forms: list[Form] = []
-        self.links: list[str] = []
-        self.depth = 0
-        self.form: Form | None = None
-        self.feed(text.partition("<main")[2].partition("</main>")[0])
-
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        given = {name: value or "" for name, value in attrs}
-        marks = given.get("class", "").split()
-        is_action = "data-keep" in given or given.get("aria-labelledby") in ACTION_HEADINGS
-        if tag in ("section", "form") and (self.depth or is_action):
-            self.depth += 1
-        if tag == "form" and self.depth:
-            self.form = Form(given.get("action", ""))
-            self.forms.append(self.form)
-        if tag == "a" and "button" in marks and ("button--quiet" not in marks or self.depth):
-            self.links.append(given["href"])
-        if self.form is not None:
-            self.read(tag, given)
-
-    def read(self, tag: str, given: dict[str, str]) -> None:
-        assert self.form is not None
-        name = given.get("name", "")
-        if tag == "button" and given.get("type", "submit") == "submit":
-            self.form.buttons.append((name, given.get("value", "")))
-        elif tag == "input" and given.get("type") == "hidden":
-            self.form.sent.setdefault(name, []).append(given.get("value", ""))
-        elif tag in ("input", "textarea", "select") and name:
-            self.form.asked.setdefault(name, []).append(given.get("value", ""))
-
-    def handle_endtag(self, tag: str) -> None:
-        if tag in ("section", "form") and self.depth:
-            self.depth -= 1
-        if tag == "form":
-            self.form = None
+# What a page asks: its answer form, the forms of its action section, and links that look like buttons.
+IS_ACTION = "@data-keep or @aria-labelledby='entrer' or @aria-labelledby='envoyer' or @aria-labelledby='faire'"
+IN_ACTION = f"ancestor-or-self::*[self::section or self::form][{IS_ACTION}]"
+IS_BUTTON = "contains(concat(' ', @class, ' '), ' button ')"
+BUTTON_LINKS = f".//a[{IS_BUTTON}][not(contains(@class, 'button--quiet')) or {IN_ACTION}]/@href"
 
 
 class Person:
@@ -104,17 +55,14 @@ class Person:
         page = self.client.get(path, follow=True)
         for _click in range(MAX_CLICKS):
             assert page.status_code == 200, (path, page.status_code, page.content.decode()[:2000])
-            text = page.content.decode()
-            self.seen += text
+            self.seen += page.text
             path = page.request["PATH_INFO"]
-            chosen = next_click(Page(text), path, values, done)
+            chosen = next_click(page, values, done)
             if chosen is None:
                 return path
-            done.add(chosen[0])
-            if len(chosen) > 2:
-                page = self.client.post(chosen[1], chosen[2], follow=True)
-            else:
-                page = self.client.get(chosen[1], follow=True)
+            key, form, answers = chosen
+            done.add(key)
+            page = submit(self.client, form, follow=True, **answers) if form else self.client.get(key, follow=True)
         raise AssertionError(f"the pages never end: {path}")
 
 
@@ -125,18 +73,17 @@ def link(letter: str) -> str:
     return urlsplit(found.group()).path
 
 
-def next_click(page: Page, path: str, values: dict[str, Any], done: set[Any]) -> tuple[Any, ...] | None:
-    """A form that can be filled, then a link, then a button alone; nothing twice."""
-    plain = None
-    for place, form in enumerate(page.forms):
-        key = (path, place)
-        answers = {name: values[name] for name in form.asked if name in values}
-        if key in done or (form.asked and not answers):
+def next_click(page: Any, values: dict[str, Any], done: set[Any]) -> tuple[Any, Form | None, dict[str, Any]] | None:
+    """A form that can be filled, then a link, then a button alone; nothing twice. A link is its URL, without a form."""
+    main, plain = read_main(page).node, None
+    for place, node in enumerate(main.xpath(f".//form[{IN_ACTION}]")):
+        form, key = Form(node, page.wsgi_request.get_full_path()), (page.request["PATH_INFO"], place)
+        asked = {field.get("name") for field in form.fields if get_type(field) != "hidden"}
+        answers = {name: value for name, value in values.items() if name in asked}
+        if key in done or (asked and not answers):
             continue
-        button = dict([form.buttons[0]] if form.buttons and form.buttons[0][0] else [])
-        chosen = (key, form.action or path, {**form.sent, **answers, **button})
-        if form.asked:
-            return chosen
-        plain = plain or chosen
-    fresh = [href for href in page.links if href not in done]
-    return (fresh[0], fresh[0]) if fresh else plain
+        if asked:
+            return key, form, answers
+        plain = plain or (key, form, {})
+    fresh = [href for href in main.xpath(BUTTON_LINKS) if href not in done]
+    return (fresh[0], None, {}) if fresh else plain

@@ -13,8 +13,7 @@ from boucle.together.consultations.panel import imports as panel_imports
 from tests import import_pages, scenes
 from tests.factories import consultations
 from tests.foundation.files.workbooks import write_xlsx
-from tests.html_forms import read_form
-from tests.roles import read_main
+from tests.html_forms import read_form, submit
 from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 
 PROJECTS = """N°;Nom du porteur;Intitulé du projet;Coût estimé (€);Description;Latitude;Longitude;Photo
@@ -32,10 +31,16 @@ def row():
 
 
 def upload(row, route, content, **data):
-    """Upload a file, and confirm its preview if it has one."""
+    """Upload a file and import it. If its preview refuses it, the confirmation is sent all the same."""
     client, url = client_for(row.facilitator), consultation_url(row, route)
     file = SimpleUploadedFile("liste.csv", content.encode("cp1252"))
-    return import_pages.confirm(client, client.post(url, {"file": file}), **data)
+    page = client.post(url, {"file": file})
+    images = {"images": data.pop("images")} if "images" in data else {}  # a page does not keep chosen files
+    if data:
+        page = submit(client, page, preview=1, **data)
+    if 'name="go"' in page.text:
+        return import_pages.confirm(client, page, **images)
+    return client.post(url, read_form(page, "layout") | {"go": 1})
 
 
 @scenes.scene
@@ -71,8 +76,7 @@ def test_the_chosen_worksheet_is_the_one_previewed_and_saved(row):
     book = write_xlsx({"A": [["Titre", "Coût"], ["Verger", 20], ["Banc", 9]], "B": [["Coût", "Titre"], [30, "Mare"]]})
     page = client.post(url, {"file": SimpleUploadedFile("projets.xlsx", book)})
     for answer in ({"sheet": "B"}, {"go": "1"}):
-        [form] = read_main(page).node.xpath(".//form[.//select[@name='sheet']]")
-        page = client.post(url, dict(form.form_values()) | answer)
+        page = submit(client, page, **answer)
     assert list(row.items.values_list("text", "cost")) == [("Mare", 30)]
 
 
@@ -156,12 +160,11 @@ def test_an_untidy_count_is_previewed_and_a_misspelt_project_must_be_chosen(open
     assert "“Vergé” is not the title" in upload(opened, "paper_import", content).text
     client, url = client_for(opened.facilitator), consultation_url(opened, "paper_import")
     preview = client.post(url, {"file": SimpleUploadedFile("a.csv", content.encode())})
-    data = {**read_form(preview, "layout"), "column_1": "1", "column_3": ""}
-    page = client.post(url, data)
+    page = submit(client, preview, column_1="1", column_3="", preview=1)
     assert [votes for _item, votes in page.context["importer"].totals] == [1, 1, 0] and not Ballot.objects.exists()
     for words in ("also on line 4", "bulletin nul”", "Total voix”", "get no votes from it: Abri"):
         assert words in page.text
-    assert "one column for each" in client.post(url, {**data, "column_3": "1", "go": "1"}).text
+    assert "one column for each" in import_pages.confirm(client, page, column_3="1").text
 
 
 @pytest.mark.parametrize(
@@ -169,36 +172,43 @@ def test_an_untidy_count_is_previewed_and_a_misspelt_project_must_be_chosen(open
     [
         ("Verger;Fontaine;Abri à vélos\nX;;\n;x;x", None, "2 paper ballots are counted"),
         ("N°;Verger;Fontaine\n1;oui ?;\n2;;3 ou 4", None, "“oui ?” is not a number. Line 3: “3 ou 4”"),
-        ("N°;Verger;Fontaine\n1;x;\n2;;x", 3, "Valid ballots in this file: 2."),
         ("Bulletin;Choix 1;Choix 2\n1;Verger;2", None, "Make one column per project"),
         ("Projet;Voix\nVerger;environ 3", 3, "“environ 3” is not a number"),
         ("Projet;Voix\nVerger;3\nBlancs et nuls;2", 3, "not counted: it says “Blancs et nuls : 2”"),
     ],
 )
 def test_no_mark_on_a_ballot_is_misread(opened, content, total, words):
-    assert words in upload(opened, "paper_import", content, count=total or "").text
+    assert words in upload(opened, "paper_import", content, **({"count": total} if total else {})).text
+
+
+def test_a_total_sent_with_a_file_of_ballots_must_match_it(opened):
+    client, url = client_for(opened.facilitator), consultation_url(opened, "paper_import")
+    page = client.post(url, {"file": SimpleUploadedFile("a.csv", "N°;Verger;Fontaine\n1;x;\n2;;x".encode())})
+    released = {"count": 3, "go": 1}  # the page now asks for it only with a file of totals
+    assert "Valid ballots in this file: 2." in client.post(url, read_form(page, "layout") | released).text
 
 
 @pytest.mark.parametrize(
     ("first", "second", "total"),
     [
-        ("N°;Verger;Fontaine\n1;x;\n2;x;", "N°;Verger;Fontaine\n1;x;\n2;;x", ""),
-        ("Projet;Voix\nVerger;2\nFontaine;0", "Projet;Voix\nVerger;1\nFontaine;1", 2),
+        ("N°;Verger;Fontaine\n1;x;\n2;x;", "N°;Verger;Fontaine\n1;x;\n2;;x", {}),
+        ("Projet;Voix\nVerger;2\nFontaine;0", "Projet;Voix\nVerger;1\nFontaine;1", {"count": 2}),
     ],
 )
 def test_a_corrected_file_is_added_or_replaces_only_by_choice(opened, first, second, total):
-    upload(opened, "paper_import", first, count=total)
-    page = upload(opened, "paper_import", second, count=total)
+    upload(opened, "paper_import", first, **total)
+    page = upload(opened, "paper_import", second, **total)
     assert "may count ballots twice" in page.text and "Replace the import liste.csv" in page.text
     assert "Nothing was counted" in page.text and count(opened)["Verger"] == 2
-    upload(opened, "paper_import", second, count=total, mode=page.context["importer"].earlier[0].pk)
+    upload(opened, "paper_import", second, **total, mode=page.context["importer"].earlier[0].pk)
     assert count(opened) == {"Verger": 1, "Fontaine": 1, "Abri à vélos": 0}
-    upload(opened, "paper_import", first, count=total, mode="add")
+    upload(opened, "paper_import", first, **total, mode="add")
     assert count(opened)["Verger"] == 3
 
 
 def test_an_import_is_withdrawn_only_in_an_open_round_and_if_its_ballots_are_known(opened):
-    for content in ("N°;Verger\n1;x", "N°;Fontaine\n1;x", "N°;Fontaine\n1;x\n2;x"):
+    upload(opened, "paper_import", "N°;Verger\n1;x")
+    for content in ("N°;Fontaine\n1;x", "N°;Fontaine\n1;x\n2;x"):
         upload(opened, "paper_import", content, mode="add")
     first, unlinked, last = PaperImport.objects.all()
     PaperImport.objects.filter(pk=unlinked.pk).update(name="", imported_at=None, participant_ids=[])

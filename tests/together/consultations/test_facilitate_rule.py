@@ -10,6 +10,7 @@ from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.setup.decision_rule import DEFAULT_RULES
 from tests import scenes
 from tests.factories import consultations as consultations_factories
+from tests.html_forms import submit
 from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
@@ -37,11 +38,9 @@ def write(row: Consultation, **form_data: Any) -> Any:
     return client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "rule"), form_data)
 
 
-def filled(row: Consultation) -> dict[str, Any]:
-    """What a browser would send back without a change."""
-    form = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "rule")).context["form"]
-    values = {name: form[name].value() for name in form.fields}
-    return {name: value for name, value in values.items() if value not in (None, False, "")}
+def save(row: Consultation, **typed: Any) -> Any:
+    url = consultation_url(row, "rule")
+    return submit(client_for(consultations_factories.facilitator(row)), url, url, **typed)
 
 
 def test_plain_fields_make_the_rule_of_a_delphi(row: Consultation) -> None:
@@ -61,7 +60,7 @@ def test_plain_fields_make_the_rule_of_a_delphi(row: Consultation) -> None:
 @pytest.mark.parametrize("method", list(Method))
 def test_a_rule_saved_without_edits_is_unchanged(method: Method) -> None:
     row = consultations_factories.consultation(method)
-    assert write(row, **filled(row)).status_code == 302
+    assert save(row).status_code == 302
     saved = Consultation.objects.get().rule
     assert saved == DEFAULT_RULES[method] | ({"stop": {"rounds_at_most": 3}} if method == Method.DELPHI else {})
 
@@ -70,14 +69,14 @@ def test_null_values_in_a_raw_rule_count_as_absent(row: Consultation) -> None:
     nulls = {"stop": None, "consensus": {"iqr_at_most": 3, "sd_at_most": None}}
     assert write(row, letter=orjson.dumps(DEFAULT_RULES[Method.DELPHI] | nulls).decode()).status_code == 302
     assert Consultation.objects.get().rule == DEFAULT_RULES[Method.DELPHI]
-    assert write(row, **filled(row)).status_code == 302
+    assert save(row).status_code == 302
 
 
 def test_what_has_no_field_is_not_lost(row: Consultation) -> None:
     raw_rule = DEFAULT_RULES[Method.DELPHI] | {"ipras": True, "consensus": {"iqr_at_most": 3, "share_at_least": 0.5}}
     assert write(row, letter=orjson.dumps(raw_rule).decode()).status_code == 302
     assert Consultation.objects.get().rule == raw_rule
-    assert write(row, **filled(row) | {"iqr": "2"}).status_code == 302
+    assert save(row, iqr="2").status_code == 302
     stored = Consultation.objects.get().rule
     assert (stored["ipras"], stored["consensus"]) == (True, {"iqr_at_most": 2, "share_at_least": 0.5})
 

@@ -14,7 +14,8 @@ from boucle.together.consultations.models import Consultation, Idea
 from boucle.together.consultations.rounds import actions as rounds_actions
 from tests import scenes
 from tests.factories import accounts, consultations, mutual_aid
-from tests.together.visits import deliver, read, signed_in, submit
+from tests.html_forms import submit
+from tests.together.visits import deliver, read, signed_in
 
 
 @scenes.scene
@@ -127,10 +128,9 @@ def test_a_decision_against_the_vote_needs_its_own_reason_and_a_confirmed_total(
         consultations.answers.save_answer(participant=voter, item=budget.items.get(number=1), value=1)
         consultations.answers.submit_ballot(participant=voter, code=code)
     consultations.close(budget)
-    data = staff.get(page).context["form"].initial | {"text": "Les deux.", "kept_2": "yes"}
-    refused = staff.post(page, data)
+    refused = submit(staff, page, text="Les deux.", kept_2="yes")
     assert set(refused.context["form"].errors) == {"reason_2", "overspends"} and "Je confirme 120" in refused.text
-    assert staff.post(page, data | {"reason_2": "Une subvention.", "overspends": "on"}).status_code == 302
+    assert submit(staff, refused, reason_2="Une subvention.", overspends="on").status_code == 302
     assert "s’écarte de ce décompte" in read(url("results", budget))
 
 

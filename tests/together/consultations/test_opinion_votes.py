@@ -23,6 +23,7 @@ from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.opinions import queries as opinions_queries
 from tests import scenes
 from tests.factories import consultations as consultations_factories
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.django_db
 
@@ -272,9 +273,9 @@ def test_a_rejection_is_returned_with_its_reason(client: Client) -> None:
 
 def test_the_same_form_of_a_statement_sent_twice_makes_one(client: Client) -> None:
     _row, _items, _participant, page = opinions(1, is_open_to_statements=True)
-    key = get(client, f"{page}statement/").split('name="key" value="')[1].split('"')[0]
+    blank = client.get(f"{page}statement/")
     for _ in range(2):
-        post(client, f"{page}statement/", {"text": "Dire ce qui a marché.", "key": key}, 200)
+        assert submit(client, blank, text="Dire ce qui a marché.").status_code == 200
     assert Statement.objects.count() == 1
 
 

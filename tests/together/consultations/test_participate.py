@@ -29,6 +29,7 @@ from boucle.together.consultations.rounds import actions as rounds_actions
 from boucle.together.consultations.setup import actions as setup_actions
 from tests import scenes
 from tests.factories import consultations as consultations_factories
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.django_db
 
@@ -65,10 +66,9 @@ def test_whoever_joins_gets_a_code_once_then_their_ballot(client: Client) -> Non
     row = consultations_factories.consultation()
     consultations_factories.open_round(row, [consultations_factories.item(row), consultations_factories.item(row)])
     address = f"/c/{row.contribution.reference}/join/"
-    drawn = re.search(r'name="drawn" value="([^"]+)"', get(client, address))
-    assert drawn
-    link = post(client, address, {"drawn": drawn[1]})
-    assert link == post(client, address, {"drawn": drawn[1]})
+    page = client.get(address)
+    link = submit(client, page, address).url
+    assert link == submit(client, page, address).url
     assert Participant.objects.count() == 1
     shown = re.search(r'<dd class="code">([^<]+)</dd>', get(client, link))
     assert shown

@@ -22,6 +22,7 @@ from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, actors, contributions, search, territories
+from tests.html_forms import read_form, submit
 from tests.roles import read_main
 from tests.together.directory.directory_helpers import plain, read
 
@@ -250,14 +251,12 @@ def test_whoever_leaves_is_found_nowhere(place: Territory) -> None:
 
 def test_an_edit_stays_pending_behind_the_published_version(place: Territory) -> None:
     actor, secret = actors.create_actor("Régie des eaux", knows="Les pompes.")
-    html = read(f"/actor/{secret}/revise/")
-    assert "Les pompes." in html and "agrees" not in html
-    sent = {"who": "organisation", "title": "Régie des eaux", "role": "practitioner", "text": "Trois réservoirs."}
-    seen = re.search(r'name="seen" value="(\d+)"', html)
-    assert seen is not None
-    changed = {**sent, "knows": "Les vannes.", "seen": seen[1]}
-    assert Client().post(f"/actor/{secret}/revise/", {**changed, "role": ""}).status_code == 422
-    assert Client().post(f"/actor/{secret}/revise/", changed).status_code == 302
+    page = Client().get(f"/actor/{secret}/revise/")
+    assert "Les pompes." in page.text and "agrees" not in page.text
+    changed = {"title": "Régie des eaux", "text": "Trois réservoirs.", "knows": "Les vannes."}
+    without_role = read_form(page, "seen") | changed | {"role": ""}
+    assert Client().post(f"/actor/{secret}/revise/", without_role).status_code == 422
+    assert submit(Client(), page, **changed, who="organisation", role="practitioner").status_code == 302
     assert "Les pompes." in read(f"/a/{actor.contribution.reference}/")
     lifecycle_actions.publish(contribution=actor.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     page = read(f"/a/{actor.contribution.reference}/")

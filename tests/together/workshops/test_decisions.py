@@ -19,6 +19,7 @@ from boucle.together.workshops.steps.actions import editing
 from boucle.together.workshops.steps.actions import workshop as steps_workshop
 from tests import tiers
 from tests.factories import workshops
+from tests.html_forms import submit
 from tests.together.workshops.clients import join, press, read, read_pdf, send
 from tests.together.workshops.decisions_helpers import Room
 
@@ -216,11 +217,15 @@ def test_an_added_consent_step_takes_the_project_sheets() -> None:
 def test_an_unfinished_objection_replaces_the_yes_and_closing_warns_of_it(button: str) -> None:
     room = Room(people=0)
     phone, card = join(room.made, "Héron"), room.cards[0].pk
+    dashboard, typed = f"/workshops/{room.made.contribution.reference}/lead/", {"step": 1} if button == "go" else {}
+    opened_before = room.client.get(dashboard, typed)
     for answer in (1, -1):
         assert send(phone, room.made, "answer", step=3, card=card, answer=answer) == ""
-    page = press(room.client, room.made, button, step=1)
-    assert "Le vote reste ouvert" in page and "sans motif : Héron" in page and "toutes les cartes : 1" in page
-    press(room.client, room.made, button, step=1, objectors=Participant.objects.get().pk)
+    warning = submit(room.client, opened_before, f"{dashboard}{button}/", follow=True, **typed)
+    assert "Le vote reste ouvert" in warning.text
+    page = read(room.client, dashboard)
+    assert "sans motif : Héron" in page and "toutes les cartes : 1" in page
+    press(room.client, room.made, button, **typed, objectors=Participant.objects.get().pk)
     assert room.made.steps.get(number=3).closed_at
     assert (room.tallies[0].yes, room.tallies[0].verdict) == (0, "objection")
     send(phone, room.made, "answer", step=3, card=card, answer=-1, reason="Trop cher")

@@ -24,7 +24,8 @@ from tests import scenes
 from tests.during.crisis.neighbour_sites.neighbour_sites_helpers import Network
 from tests.factories import accounts, consultations, contributions, mutual_aid, plans, workshops
 from tests.factories.search import work
-from tests.together.visits import deliver, read, signed_in, submit
+from tests.html_forms import submit
+from tests.together.visits import deliver, read, signed_in
 from tests.together.workshops.clients import join, press
 
 

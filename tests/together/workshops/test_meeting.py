@@ -3,6 +3,7 @@
 import io
 import re
 from datetime import timedelta
+from functools import partial
 from urllib.parse import urlsplit
 
 import pytest
@@ -21,6 +22,7 @@ from boucle.foundation.tasks.models import Task
 from boucle.together.workshops.meeting import attendance
 from boucle.together.workshops.models import Card, NeedCount, Photo, Workshop
 from tests.factories import accounts, workshops
+from tests.html_forms import submit
 from tests.together.workshops.clients import join, press, read
 
 pytestmark = pytest.mark.django_db
@@ -77,7 +79,8 @@ def test_roles_are_read_as_people_list_them(value: str, roles: list[tuple[str, i
 
 def test_events_of_a_scenario_are_revealed_one_after_the_other(led: tuple[Workshop, User], client: Client) -> None:
     made, _user = led
-    assert "Commencez d’abord l’étape" in press(client, made, "event", on=2)
+    reveal = partial(client.post, f"/workshops/{made.contribution.reference}/lead/event/", {"on": 2}, follow=True)
+    assert "Commencez d’abord l’étape" in reveal().text
     press(client, made, "go", step=2)
     heron = join(made, "Héron")
     assert "dans le noir" not in read(heron, f"/w/{made.code}/")
@@ -85,7 +88,7 @@ def test_events_of_a_scenario_are_revealed_one_after_the_other(led: tuple[Worksh
     page = read(heron, f"/w/{made.code}/")
     assert "dans le noir" in page and "groupe électrogène" not in page
     assert "Sans carte ici pour l’instant : Héron" in press(client, made, "event", on=2)
-    assert "Tous les événements sont annoncés" in press(client, made, "event", on=2)
+    assert "Tous les événements sont annoncés" in reveal().text
     assert "groupe électrogène" in read(heron, f"/w/{made.code}/screen/")
 
 
@@ -135,7 +138,7 @@ def test_what_is_not_for_everybody_stays_with_whoever_facilitates(led: tuple[Wor
     assert Client().get(f"/workshops/{reference}/kit.pdf").status_code == 403
     press(client, made, "end")  # reopened
     assert "Résultats" not in Client().get(f"/workshops/{reference}/").content.decode()
-    press(client, made, "aside", on=2, card=insult.pk, back=1)
+    submit(client, f"/workshops/{reference}/lead/?step=2", card=insult.pk, back=1)
     insult.refresh_from_db()
     assert not insult.is_aside
 

@@ -163,7 +163,8 @@ def test_a_step_is_changed_and_taken_out_before_it_begins(led: tuple[Workshop, U
     client.post(address, {"remove": ""})
     assert [(step.position, step.number) for step in made.steps.all()][3:] == [(4, 4), (5, 6), (6, 7)]
     assert "doit venir après" in press(client, made, "reorder", on=2, position=1)
-    press(client, made, "reorder", on=7, position=1)
+    for position in range(5, 0, -1):
+        press(client, made, "reorder", on=7, position=position)
     vote = {"title": "Vote", "minutes": 5, "dots": 3, "kept": 2, "sources": [7, 2]}
     client.post(address.replace("/5/", "/3/"), vote)
     step = made.steps.get(position=4)

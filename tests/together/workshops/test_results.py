@@ -21,6 +21,7 @@ from boucle.together.workshops.steps.actions import editing
 from boucle.together.workshops.steps.tallies import Count, Tally
 from tests import tiers
 from tests.factories import workshops
+from tests.html_forms import submit
 from tests.renamed_models import load_apps_with_former_fields
 from tests.roles import read_page
 from tests.together.workshops.clients import join, press, read, read_pdf, send
@@ -29,14 +30,9 @@ pytestmark = pytest.mark.django_db
 
 
 def _type_paper_votes_and_press(client: Client, made: Workshop, votes: str, label: str) -> str:
-    """Post what a browser posts: the fields of the button's own form, wherever they are on the page."""
-    page = read_page(client.get(f"/workshops/{made.contribution.reference}/lead/"))
-    button = page.get("button", label)
-    fields = page.node.xpath("//input[@name][@form=$id or ancestor::form[@id=$id]]", id=button["form"])
-    data = {field.name: field.value or "" for field in fields}
-    data[next(name for name in data if name.startswith("hands_"))] = votes
-    data[button["name"] or "button"] = button["value"] or ""
-    return client.post(button["formaction"], data, follow=True).text
+    page = client.get(f"/workshops/{made.contribution.reference}/lead/")
+    first = read_page(page).node.xpath("//input[starts-with(@name, 'hands_')]/@name")[0]
+    return submit(client, page, label, follow=True, **{first: votes}).text
 
 
 @pytest.mark.parametrize("label", ["Clore et afficher", "Passer à l’étape", "Terminer l’atelier"])

@@ -17,6 +17,7 @@ from boucle.together.workshops.steps.actions import editing
 from boucle.together.workshops.steps.board import load_board
 from boucle.together.workshops.tables import actions as tables_actions
 from tests.factories import accounts, workshops
+from tests.html_forms import submit
 from tests.together.workshops.clients import join, press, read, read_pdf, send
 
 pytestmark = pytest.mark.django_db
@@ -157,8 +158,9 @@ def test_somebody_who_changes_device_or_joins_twice_counts_once(client: Client) 
 def test_everybody_speaks_once_before_anybody_speaks_again(client: Client) -> None:
     made = lead(client, "focus", 2)
     heron, _geai = join(made, "Héron"), join(made, "Geai")
+    dashboard = client.get(f"/workshops/{made.contribution.reference}/lead/")
     for _ in range(2):  # a double click
-        assert "Héron a la parole" in press(client, made, "turn", on=2, seen=0)
+        assert "Héron a la parole" in submit(client, dashboard, "personne suivante", seen=0, follow=True).text
     assert "Vous avez la parole" in read(heron, f"/w/{made.code}/")
     join(made, "Aulne")
     speakers = [re.findall(r"(\w+) a la parole", press(client, made, "turn", on=2, seen=seen)) for seen in (1, 2, 3)]

@@ -3,6 +3,7 @@
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.models import PublicAlert
 from tests.factories.lesson_pages import client_for
+from tests.html_forms import submit
 
 STREETS = "chemin de la Court, route de Grimaud"
 EVACUATION = {
@@ -13,12 +14,12 @@ EVACUATION = {
 }
 
 
-def submit(crew, query="", **fields):
-    client, url = client_for(crew.mayor), f"/room/{crew.room.pk}/alerts/new/{query}"
-    initial = {name: value for name, value in client.get(url).context["form"].initial.items() if value is not None}
-    return client.post(url, {**initial, "event": "fire", "languages": [], **fields})
+def write(crew, query="", **fields):
+    client = client_for(crew.mayor)
+    page = client.get(f"/room/{crew.room.pk}/alerts/new/{query}")
+    return submit(client, page, **{"event": "fire", "languages": []} | fields)
 
 
 def publish(crew, query="", **fields):
-    assert submit(crew, query, **fields).status_code == 302
+    assert write(crew, query, **fields).status_code == 302
     return publication.approve_alert(alert=PublicAlert.objects.first(), user=crew.press)

@@ -25,7 +25,7 @@ from boucle.foundation.situations.enums import Hazard, Nature
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory, Within
 from tests import scenes
-from tests.during.crisis.alerts.alert_areas_helpers import EVACUATION, STREETS, publish, submit
+from tests.during.crisis.alerts.alert_areas_helpers import EVACUATION, STREETS, publish, write
 from tests.during.crisis.alerts.subscribers.helpers import call_next, subscribe, work
 from tests.factories import accounts, contributions, orders, rooms
 from tests.factories.lesson_pages import client_for
@@ -98,10 +98,8 @@ def test_a_later_alert_leaves_out_only_those_who_surely_live_in_the_evacuated_st
 
 def test_a_draft_that_contradicts_an_evacuation_says_so_until_it_leaves_it_out(crew):
     evacuation, client = publish(crew, **EVACUATION), client_for(crew.mayor)
-    assert "Consignes contradictoires" in client.get(submit(crew, **FIRE).url).text
-    assert (
-        "Consignes contradictoires" not in client.get(submit(crew, **FIRE, without=f"alert-{evacuation.pk}").url).text
-    )
+    assert "Consignes contradictoires" in client.get(write(crew, **FIRE).url).text
+    assert "Consignes contradictoires" not in client.get(write(crew, **FIRE, without=f"alert-{evacuation.pk}").url).text
 
 
 def test_an_evacuation_and_its_streets_lead_the_home_page_after_a_later_alert(crew):
@@ -155,7 +153,7 @@ def test_the_approver_of_a_return_sees_the_alert_that_awaits_at_home(crew):
 
 
 def test_the_choice_of_recipients_decides_which_area_fields_count(crew):
-    assert submit(crew, **{**FIRE, "to": "streets"}).status_code == 422
+    assert write(crew, **{**FIRE, "to": "streets"}).status_code == 422
     assert publish(crew, **FIRE, streets="rue oubliée", polygon="illisible").streets == []
 
 

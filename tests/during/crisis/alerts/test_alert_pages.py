@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 from types import SimpleNamespace
-from typing import Any
+from urllib.parse import urlsplit
 from xml.etree import ElementTree as Xml
 
 import pytest
@@ -24,6 +24,7 @@ from tests import scenes
 from tests.during.crisis.alerts.alerts_helpers import LOUD, send
 from tests.factories import plan_entries, plans, rooms
 from tests.factories.rooms import Crew
+from tests.html_forms import submit
 
 CAP = "{urn:oasis:names:tc:emergency:cap:1.2}"
 ATOM = "{http://www.w3.org/2005/Atom}"
@@ -35,21 +36,12 @@ def crew() -> Crew:
     return rooms.crew()
 
 
-def fill(client: Client, address: str, **changes: Any) -> dict[str, Any]:
-    """Return what a browser submits from the form at this URL, with some fields changed."""
-    form = client.get(address).context["form"]
-    sent = {name: form[name].value() for name in form.fields}
-    if sent["expires_at"]:
-        sent["expires_at"] = form["expires_at"].subwidgets[0].data["value"]
-    return {name: value for name, value in {**sent, **changes}.items() if value not in (None, "")}
-
-
 def test_three_answers_make_an_alert_in_four_languages(crew: Crew, client: Client) -> None:
     client.force_login(crew.press)
     address = reverse("crisis:write_alert", args=[crew.room.pk])
-    sent = fill(client, address, event="flood", ready=["upstairs", "car"], languages=["en", "nl", "ar"])
-    answer = client.post(address, sent)
-    again = client.post(address, sent)
+    page, typed = client.get(address), {"event": "flood", "ready": ["upstairs", "car"], "languages": ["en", "nl", "ar"]}
+    answer = submit(client, page, **typed)
+    again = submit(client, page, **typed)
     alert = PublicAlert.objects.get()
     assert answer["Location"] == again["Location"] == reverse("crisis:alert", args=[crew.room.pk, alert.pk])
     assert [(text["language"], text["headline"]) for text in alert.texts] == [
@@ -65,9 +57,10 @@ def test_three_answers_make_an_alert_in_four_languages(crew: Crew, client: Clien
 def test_a_blank_is_not_published_and_a_written_headline_is_not_lost_in_translation(crew: Crew, client: Client) -> None:
     client.force_login(crew.press)
     address = reverse("crisis:write_alert", args=[crew.room.pk])
-    sent = fill(client, address, event="flood", ready=["car"], languages=["en", "nl"], headline_en="Leave now")
-    assert "headline" in client.post(address, {**sent, "headline": "Évacuez [rues]"}).context["form"].errors
-    client.post(address, {**sent, "headline": "Évacuez le quai"})
+    typed = {"event": "flood", "ready": ["car"], "languages": ["en", "nl"], "headline_en": "Leave now"}
+    refused = submit(client, address, **typed, headline="Évacuez [rues]")
+    assert "headline" in refused.context["form"].errors
+    submit(client, refused, headline="Évacuez le quai")
     audience = Audience(PublicAlert.objects.get())
     assert [audience.get_text(code).headline for code in ("en", "nl")] == ["Leave now", "Évacuez le quai"]
 
@@ -80,7 +73,7 @@ def test_a_form_without_instructions_or_with_a_past_end_preserves_the_input(crew
         {"steps": "Montez.", "expires_at": "2020-01-01T10:00"},
         {"steps": "Montez.", "point": "nulle part"},
     ):
-        answer = client.post(address, fill(client, address, headline="Le pont est coupé", **changes))
+        answer = submit(client, address, headline="Le pont est coupé", **changes)
         assert answer.status_code == 422 and "Le pont est coupé" in answer.content.decode()
     assert not PublicAlert.objects.exists()
 
@@ -110,7 +103,7 @@ def test_a_model_alert_is_translated_unless_its_french_is_rewritten(
     client.force_login(crew.press)
     key = client.get(reverse("crisis:inform", args=[crew.room.pk])).context["preset_messages"][0][0]
     url = f"{reverse('crisis:write_alert', args=[crew.room.pk])}?ready={key}"
-    client.post(url, fill(client, url, **changes))
+    submit(client, url, urlsplit(url).path, **changes)
     assert ("Go upstairs" in PublicAlert.objects.get().texts[1]["headline"]) == is_kept
 
 
@@ -118,7 +111,7 @@ def test_an_alert_goes_from_its_writer_to_the_public_and_ends(crew: Crew, client
     place, writing = crew.room.situation.territory, reverse("crisis:write_alert", args=[crew.room.pk])
     public = reverse("crisis:public_alerts", args=[place.slug])
     client.force_login(crew.press)
-    client.post(writing, fill(client, writing, event="flood", ready=["upstairs"], steps="1. Coupez le gaz"))
+    submit(client, writing, event="flood", ready=["upstairs"], steps="1. Coupez le gaz")
     alert = PublicAlert.objects.get()
     deciding = reverse("crisis:decide_alert", args=[crew.room.pk, alert.pk])
     seen = {"seen": alert.written_at.isoformat()}
@@ -132,7 +125,7 @@ def test_an_alert_goes_from_its_writer_to_the_public_and_ends(crew: Crew, client
     shown = client.get(reverse("crisis:alert", args=[crew.room.pk, alert.pk])).content.decode()
     assert "FR-Alert" in shown and "Prêt à coller" in shown
     over = f"{writing}?after={alert.pk}&end"
-    client.post(over, fill(client, over))
+    submit(client, client.get(over), writing)
     end = PublicAlert.objects.get(follows=alert)
     client.force_login(crew.checker)
     client.post(reverse("crisis:decide_alert", args=[crew.room.pk, end.pk]), {"seen": end.written_at.isoformat()})

@@ -11,6 +11,7 @@ from boucle.foundation.core import clock
 from tests import scenes
 from tests.factories import rooms
 from tests.factories.rooms import Crew
+from tests.html_forms import submit
 
 
 @scenes.scene
@@ -33,9 +34,9 @@ def read_log(crew: Crew, client: Client) -> html.HtmlElement:
 
 def test_two_tabs_of_one_page_write_two_entries_and_then_show_them(crew: Crew) -> None:
     client = open_log(crew, crew.phone)
-    forms = [read_log(crew, client).get_element_by_id("line") for _tab in range(2)]
-    for form, text in zip(forms, ("Une", "Deux"), strict=True):
-        assert client.post(form.action, {**dict(form.form_values()), "text": text}).status_code == 302
+    tabs = [client.get(f"/room/{crew.room.pk}/log/") for _tab in range(2)]
+    for tab, text in zip(tabs, ("Une", "Deux"), strict=True):
+        assert submit(client, tab, text=text).status_code == 302
     assert read_log(crew, client).xpath("//*[@id='lines']//*[@class='words']/text()") == ["Deux", "Une"]
 
 

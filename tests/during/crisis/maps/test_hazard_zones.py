@@ -22,6 +22,7 @@ from boucle.foundation.territories.addresses.values import Address
 from tests import scenes
 from tests.during.crisis.maps.zones_helpers import HOUSES, list_names, post_zone, register
 from tests.factories import accounts, addresses, plan_entries, plans, rooms
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.django_db
 # Two banks, with the rue du Moulin's last house between them.
@@ -52,8 +53,7 @@ def zone(crew):
 
 def write_alert(client, crew, zone):
     url = reverse("crisis:write_alert", args=[crew.room.pk])
-    shown = {field.name: field.value() for field in client.get(url).context["form"] if field.value()}
-    client.post(url, shown | {"event": "flood", "steps": "Montez", "to": "hazard", "hazard_zone": zone.pk})
+    submit(client, url, event="flood", steps="Montez", to="hazard", hazard_zone=zone.pk)
 
 
 def test_a_zone_gives_its_addresses_places_and_people_and_what_it_could_not_locate(client, zone):

@@ -33,7 +33,7 @@ from tests.during.crisis.people.news import helpers
 from tests.factories import contributions, groups, mutual_aid, open_items, rooms, situations
 from tests.factories.lesson_pages import client_for
 from tests.foundation.lifecycle.races_helpers import run_concurrently
-from tests.front import read_form
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.essential
 
@@ -196,7 +196,7 @@ def test_a_village_without_a_crisis_reads_its_own_emergency_and_no_other(db):
     visitor = Client()
     url = f"/t/{hosting.collonges.place.slug}/report/"
     answers = {"what": "danger", "text": "Un blessé devant la boulangerie", "phone": "06 39 98 00 07"}
-    assert visitor.post(url, read_form(visitor.get(url), "what") | answers).status_code == 200
+    assert submit(visitor, url, **answers).status_code == 200
     counts = {row.place: row.emergencies for row in group_queries.load_event(crisis).communes if row.emergencies}
     assert counts == {hosting.collonges.place: 1}
     page = reverse("crisis:escalated")

@@ -29,6 +29,7 @@ from tests.during.crisis.orders.public_orders import LEAVE, alert, ask, end, giv
 from tests.during.crisis.people import town
 from tests.factories import accounts, addresses, rooms, situations, territories
 from tests.factories.lesson_pages import client_for
+from tests.html_forms import read_form, submit
 from tests.town import checks, world
 
 pytestmark = pytest.mark.essential
@@ -179,18 +180,17 @@ def test_the_shelter_is_the_nearest_that_has_room_outside_every_evacuated_zone(r
 @pytest.mark.parametrize("status", ["left", "transport"])
 def test_the_declaration_gets_the_address_without_a_url(room, bron, court_order, status):
     visitor = Client(enforce_csrf_checks=True)
-    [form] = html.fromstring(post(bron, "3 ch de la court", visitor).text).xpath("//form[.//@value='transport']")
+    answer = post(bron, "3 ch de la court", visitor)
     listed = Case.objects.count()
-    page = visitor.post(form.action, {**dict(form.form_values()), "status": status})
-    [declaration] = html.fromstring(page.text).xpath("//main//form")
-    values = dict(declaration.form_values())
-    assert (form.action, values["address"], values["what"]) == (
+    page = submit(visitor, answer, status=status)
+    values = read_form(page, "what")
+    assert (page.wsgi_request.get_full_path(), values["address"], values["what"]) == (
         "/t/bron/evacuation/",
-        "3 Chemin de la Court",
-        status.replace("left", "safe"),
+        ["3 Chemin de la Court"],
+        [status.replace("left", "safe")],
     )
     assert Case.objects.count() == listed and "À corriger" not in page.text
-    visitor.post(form.action, values | {"name": "Mme Neuve"})
+    submit(visitor, page, name="Mme Neuve")
     assert Case.objects.get(name="Mme Neuve").status == status
 
 

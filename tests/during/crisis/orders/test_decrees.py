@@ -1,7 +1,6 @@
 """Municipal orders, and the handover's briefing."""
 
 from datetime import timedelta
-from uuid import uuid4
 
 import pytest
 from django.utils import timezone
@@ -21,6 +20,7 @@ from tests.during.crisis.orders.orders_helpers import read_pdf
 from tests.during.crisis.shelters.shelters_helpers import add_entry, another_room, arrive, open_typed
 from tests.factories import contributions, plans, rooms, situations
 from tests.factories.lesson_pages import client_for
+from tests.html_forms import read_form, submit
 from tests.roles import read_main
 
 pytestmark = pytest.mark.essential
@@ -38,14 +38,17 @@ def mayor(crew):
 
 
 def review(client, room, query, **fields):
-    """Fill in the first step. Return its URL, and the data that the second step would send."""
-    url = f"/room/{room.pk}/orders/new/?{query}"
-    data = {**client.get(url).context["form"].initial, "signatory": "A. Roux, maire", "form_key": uuid4(), **fields}
-    return url, {**data, "text": client.post(url, data).context["review"].initial["text"]}
+    """Fill in the first step, and return the second."""
+    page = client.get(f"/room/{room.pk}/orders/new/?{query}")
+    return submit(client, page, signatory="A. Roux, maire", **fields)
+
+
+def sign(client, page, **options):
+    return submit(client, page, page.request["PATH_INFO"], **options)
 
 
 def issue(client, room, query="kind=road", **fields):
-    assert client.post(*review(client, room, query, **fields)).status_code == 302
+    assert sign(client, review(client, room, query, **fields)).status_code == 302
     return room.orders.first()
 
 
@@ -55,10 +58,11 @@ def test_an_evacuation_order_is_prefilled_issued_once_logged_and_printed(crew, m
     plans.section(plans.plan(crew.room.situation.territory), title="Modèle d’arrêté d’évacuation", text=text)
     open_typed(mayor, crew.room)
     publish(crew, **EVACUATION)
-    url, data = review(mayor, crew.room, "kind=evacuation")
-    assert not Decree.objects.exists() and "…" not in data["text"]
+    draft = review(mayor, crew.room, "kind=evacuation")
+    [text] = read_form(draft, "text")["text"]
+    assert not Decree.objects.exists() and "…" not in text
     for _retry in range(2):
-        page = mayor.post(url, {**data, "text": data["text"] + "\nArticle 6. #panic() *fin*"}, follow=True)
+        page = sign(mayor, draft, text=text + "\nArticle 6. #panic() *fin*", follow=True)
     order = Decree.objects.get()
     [printed] = read_pdf(
         mayor.get(read_main(page).get("link", "PDF")["href"].replace("?", f"{page.request['PATH_INFO']}?"))
@@ -90,11 +94,11 @@ def test_a_requisition_starts_from_the_plan_needs_an_end_and_keeps_its_holder_ou
 
 def test_an_order_is_lifted_once_by_another_which_settles_its_decision(crew, mayor):
     order = issue(mayor, crew.room, subject="quai Bas", reference="A-12")
-    assert mayor.post(*review(mayor, crew.room, "kind=road", subject="pont", reference="A-12")).status_code == 422
+    assert sign(mayor, review(mayor, crew.room, "kind=road", subject="pont", reference="A-12")).status_code == 422
     late = review(mayor, crew.room, f"lifts={order.pk}", reason="Décrue")
     lifting = issue(mayor, crew.room, f"lifts={order.pk}", reason="Décrue")
     assert (lifting.number, lifting.subject) == (2, "quai Bas") and "A-12" in lifting.title
-    assert mayor.post(*late).status_code == 422 and not queries.select_in_force(crew.room)
+    assert sign(mayor, late).status_code == 422 and not queries.select_in_force(crew.room)
     assert [each.uid for each in log_queries.select_open_entries(crew.room)] == [lifting.uid]
     assert "Levé par" in mayor.get(f"/room/{crew.room.pk}/orders/{order.pk}/").text
 

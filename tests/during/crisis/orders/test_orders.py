@@ -27,6 +27,7 @@ from tests.during.crisis.people.town import BRON, HOUSES, check_in, evacuate, fi
 from tests.factories import addresses, plan_entries, plans, situations
 from tests.factories.lesson_pages import client_for
 from tests.factories.orders import approve, draft_order, draft_return, give_order, order_return
+from tests.html_forms import submit
 from tests.roles import read_main
 
 pytestmark = pytest.mark.essential
@@ -82,8 +83,7 @@ def test_an_order_and_its_return_each_draft_a_municipal_order(crew, mayor):
     zone = give_order(mayor, crew.room, streets=f"{COURT}\n{GRIMAUD}")
     [draft] = municipal.list_drafts(crew.room)
     address = f"{reverse('crisis:write_order', args=[crew.room.pk])}?{draft.query}"
-    page = mayor.get(address).context
-    mayor.post(address, {each.name: each.value() or "" for each in (*page["form"], *page["review"])})
+    submit(mayor, mayor.get(address), reverse("crisis:write_order", args=[crew.room.pk]))
     assert f"{COURT}, {GRIMAUD}" in Decree.objects.get(zone=zone).text
     assert not municipal.list_drafts(crew.room)
     order_return(mayor, zone, [COURT])

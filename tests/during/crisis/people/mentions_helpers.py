@@ -6,6 +6,7 @@ from django.urls import reverse
 
 from boucle.during.crisis.open_items.queries import count_emergencies, list_open_items
 from tests.factories.news import record_call
+from tests.html_forms import submit
 
 
 def call_about(crew, case_id, text="Ne peut plus respirer", **typed):
@@ -16,17 +17,11 @@ def page(signal, route="signal"):
     return reverse(f"crisis:{route}", args=[signal.room_id, signal.pk])
 
 
-def read_hidden(html):
-    return dict(re.findall(r'type="hidden" name="([\w-]+)" value="([^"]*)"', html))
-
-
-def answer(client, path, target, status, place="", **data):
-    """Fill in how each person of the page is."""
-    html = client.get(path).text
-    data = {name: value for name, value in read_hidden(html).items() if "seen_at" in name} | data
-    for prefix in re.findall(r'name="(\w+)-status"', html):
-        data |= {f"{prefix}-status": status, f"{prefix}-place": place}
-    return client.post(target, data, follow=True)
+def answer(client, shown, status, place="", **typed):
+    """Fill in how each person of a page is."""
+    for prefix in re.findall(r'name="(\w+)-status"', shown.text):
+        typed |= {f"{prefix}-status": status, f"{prefix}-place": place}
+    return submit(client, shown, follow=True, **typed)
 
 
 def count_urgent(crew):

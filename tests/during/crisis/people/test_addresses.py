@@ -29,7 +29,7 @@ from tests.during.crisis.alerts.subscribers.helpers import subscribe
 from tests.during.crisis.orders.public_orders import ask
 from tests.factories import address_towns, orders, rooms
 from tests.factories.lesson_pages import client_for
-from tests.front import read_form
+from tests.html_forms import submit
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("gateway")]
 HOMES = {"Ana": "2 rue du Lavoir", "Bob": "r. du lavoir 3", "Cléo": "2 rue du Four appt 3", "Dan": "5 route du Col"}
@@ -204,11 +204,11 @@ def test_a_call_for_transport_is_saved_before_its_address_is_questioned(crew, ma
     orders.give_order(mayor, crew.room, to="polygon", polygon=DRAWING)
     url = reverse("crisis:declare", args=[crew.room.situation.territory.slug])
     answers = {"what": "transport", "name": "Eva", "address": "3/52 rue Longue"}
-    receipt = client.post(url, read_form(client.get(url), "what") | answers)
+    receipt = submit(client, url, **answers)
     mentions.catch_up()
     assert list_unplaced(crew) == ["Dan", "Eva"]
     assert client.post(url, {"receipt": "forged"}).status_code == 404
-    client.post(url, read_form(receipt, "receipt") | {"spot": "52 Rue Longue, 01130 Nantua"})
+    submit(client, receipt, spot="52 Rue Longue, 01130 Nantua")
     assert list_rows(crew, "Rue Longue") == {"52 Rue Longue, Eva, « 3/52 rue Longue »": []}
     assert Case.objects.get(name="Eva").status == "transport"
 
@@ -216,12 +216,10 @@ def test_a_call_for_transport_is_saved_before_its_address_is_questioned(crew, ma
 def test_a_request_for_help_is_saved_and_its_receipt_leads_to_the_question(crew, client):
     url = f"/t/{crew.room.situation.territory.slug}/neighbours/ask/"
     answers = {"text": "Du pain", "theme": "manger", "phone": "0639980077", "what": "need", "address": HOMES["Dan"]}
-    receipt = client.post(url, read_form(client.get(url), "text") | answers)
+    receipt = submit(client, url, **answers)
     [link] = html.fromstring(receipt.text).xpath("//a[.='Vérifier l’adresse']/@href")
     page = client.get(link)
-    client.post(
-        link, read_form(page, "text") | {"spot": html.fromstring(page.text).xpath("//*[@name='spot']/@value")[1]}
-    )
+    submit(client, page, spot=html.fromstring(page.text).xpath("//*[@name='spot']/@value")[1])
     assert Need.objects.get().contribution.contacts.get().location.short_label == "5 Route du Col, Les Rives"
 
 
@@ -240,7 +238,7 @@ def test_a_missing_man_is_at_his_house_not_his_box_and_clearing_it_does_not_find
     team = Team.objects.get()
     for door in Case.objects.filter(kind="address", number__in=(3, 8)):
         url = reverse("crisis:door", args=[team.pk, team.link_key, door.pk])
-        Client().post(url, read_form(Client().get(url), "seen_at") | {"status": "left"})
+        submit(Client(), url, status="left")
     assert Case.objects.get(pk=man.pk).status == "help"
     orders.give_order(mayor, crew.room, streets="Grand'Rue")
     orders.give_order(mayor, crew.room, kind="confined", streets="Grand'Rue\nRue du Rivage")

@@ -25,6 +25,7 @@ from tests import scenes
 from tests.during.crisis.people import town
 from tests.during.crisis.people.live_list_helpers import register
 from tests.factories import addresses
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.essential
 
@@ -134,8 +135,7 @@ def test_an_unclear_number_of_people_is_kept_as_unknown(crew, client, evacuation
     url = f"/t/{crew.room.situation.territory.slug}/evacuation/"
 
     def send(name, status, size):
-        shown = {field.name: field.value() for field in client.get(url).context["form"] if field.value()}
-        return client.post(url, shown | {"name": name, "what": status, "size": size, "address": "1 chemin de la Court"})
+        return submit(client, url, name=name, what=status, size=size, address="1 chemin de la Court")
 
     send("Bob", "safe", "2 adultes et 1 enfant de 8 ans")
     send("Cy", "transport", "moi et ma mère (92 ans)")

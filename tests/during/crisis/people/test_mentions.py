@@ -1,5 +1,7 @@
 """Whoever is named in a call, an SMS, a report or a request is on the list, and their emergency ends once."""
 
+import re
+
 import pytest
 from django.test import Client
 from django.urls import reverse
@@ -24,7 +26,7 @@ from boucle.foundation.tasks.models import Task
 from tests import scenes
 from tests.during.crisis.orders.evacuation_helpers import give_streets, say
 from tests.during.crisis.people.live_list_helpers import register
-from tests.during.crisis.people.mentions_helpers import answer, call_about, count_urgent, page, read_hidden
+from tests.during.crisis.people.mentions_helpers import answer, call_about, count_urgent, page
 from tests.during.crisis.people.town import evacuate, find, tally, url
 from tests.during.crisis.signals.observations_helpers import find_link, send
 from tests.during.mutual_aid.emergencies_helpers import ask
@@ -34,6 +36,7 @@ from tests.factories.lesson_pages import client_for
 from tests.factories.mutual_aid import staff_path
 from tests.factories.open_items import list_unattended
 from tests.foundation.sms.helpers import reply
+from tests.html_forms import submit
 from tests.roles import read_main
 
 SHUT_IN = "Un vieux monsieur est enfermé chez lui, il ne répond plus"
@@ -55,7 +58,7 @@ def call(client, crew, **typed):
 
 
 def end(client, signal, status, place="", **data):
-    return answer(client, page(signal), page(signal, "act_on_signal"), status, place, do="end", **data)
+    return answer(client, client.get(page(signal)), status, place, do="end", **data)
 
 
 def test_a_caller_in_danger_is_listed_as_one_emergency_that_is_not_unread(crew, mayor):
@@ -115,10 +118,9 @@ def test_no_news_keeps_somebody_open_and_a_false_alarm_does_not(crew, mayor):
 
 def test_a_colleagues_new_call_outlives_a_closing_from_an_older_page(crew, mayor):
     first = call(mayor, crew, **ORTIZ)
-    shown = read_hidden(mayor.get(page(first.signal)).text)
-    shown.pop("do")
+    shown = mayor.get(page(first.signal))
     assert call(client_for(crew.phone), crew, **ORTIZ).signal == first.signal
-    end(mayor, first.signal, "left", **shown)
+    answer(mayor, shown, "left", do="end")
     assert Signal.objects.get(ended_at=None).unread_since and count_urgent(crew) == 1
     assert tally(crew).people == {"help": 1}
 
@@ -144,8 +146,10 @@ def test_a_team_sent_to_a_case_ends_only_the_emergency_that_it_has_seen(crew, ma
     mayor.post(url(felix, "party_team"), {"title": "Aller le chercher", "to": "Navette"})
     task, path = Task.objects.get(is_rescue=True), tasks_queries.build_contact_path(member.contact)
     assert count_urgent(crew) == before and task.detail == felix.address
-    seen = {} if has_seen else {f"task{task.pk}case{felix.pk}-seen_at": ""}
-    answer(Client(), path, path, "arrived", "Gymnase", do="finish", task=task.pk, **seen)
+    shown = Client().get(path)
+    if not has_seen:
+        shown.text = re.sub(r'(-seen_at" value=")[^"]+', r"\1", shown.text)
+    answer(Client(), shown, "arrived", "Gymnase", do="finish", task=task.pk)
     expected = ("arrived", "", False) if has_seen else ("transport", "arrived", True)
     assert (find(crew, "Félix").status, find(crew, "Félix").rival, Signal.objects.get().is_open) == expected
 
@@ -167,7 +171,7 @@ def test_an_emergency_shows_on_its_door_and_clearing_that_door_does_not_end_it(c
     Client().post(door, {"status": "left", "seen_at": ""})
     man.refresh_from_db()
     assert (man.status, man.rival, man.phones) == ("help", "left", "") and SHUT_IN in Client().get(doors).text
-    Client().post(door, read_hidden(Client().get(door).text) | {"status": "left"})
+    submit(Client(), door, status="left")
     assert Case.objects.get(pk=man.pk).status == "help" and Signal.objects.get().is_open
 
 
@@ -197,8 +201,7 @@ def test_a_request_lists_its_author_gets_a_team_and_takes_the_name_along_when_er
     task = Task.objects.get(title="Aller voir")
     assert case.status == "help" and count_urgent(crew) == 1 and task.is_rescue
     assert "Au secours" in mayor.get(reverse("tasks:task", args=[task.uid])).text
-    command = reverse("mutual_aid:need_command", args=[need.contribution.reference])
-    answer(mayor, staff_path(need), command, "hospital", "CHU", do="refer", service="SAMU")
+    answer(mayor, mayor.get(staff_path(need)), "hospital", "CHU", do="refer", service="SAMU")
     assert tally(crew).count("hospital") == 1 and count_urgent(crew) == 0 and not Task.objects.open().exists()
     erasure.request_erasure(contribution=need.contribution, by=Principal(author_of=need.contribution.uid))
     assert list(Case.objects.values_list("name", "phones", "address", "status")) == [("", "", "", "hospital")]

@@ -63,7 +63,7 @@ def rescue(crew, mayor, status, note):
     contact = Contact.objects.create(purpose="directory", name="Zoé", consent_at=clock.now(), keep_until=clock.today())
     tasks_actions.assign_to_contact(tasks=[task], contact=contact)
     path = build_contact_path(contact)
-    answer(Client(), path, path, status, do="finish", task=task.pk, evidence=note)
+    answer(Client(), Client().get(path), status, do="finish", task=task.pk, evidence=note)
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ from tests import scenes
 from tests.during.crisis.people.news import helpers
 from tests.factories import open_items
 from tests.factories.lesson_pages import client_for
-from tests.front import read_form
+from tests.html_forms import submit
 
 GILSON = {"name": "Gilson", "size": 2, "address": helpers.INSIDE, "phone": "+32470000155"}
 
@@ -27,8 +27,8 @@ def open_page(crew, name):
     """Return a function that records a status with the form of the page as it is now."""
     member = client_for(crew.mayor)
     url = helpers.route(crew, "party", helpers.find(crew, name).pk)
-    fields = read_form(member.get(url), "note")
-    return lambda status: member.post(url, fields | {"status": status})
+    page = member.get(url)
+    return lambda status: submit(member, page, status=status)
 
 
 def list_rows(crew):

@@ -1,6 +1,5 @@
 """A resident who texts the town gets an answer, and staff can write back."""
 
-import re
 from datetime import timedelta
 
 import pytest
@@ -13,6 +12,7 @@ from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.factories import contributions, rooms
 from tests.foundation.sms.helpers import reply
+from tests.html_forms import submit
 
 TRAPPED = "Au secours, ma mère est coincée, l’eau monte"
 
@@ -50,10 +50,9 @@ def test_staff_reply_from_the_signal_once_and_see_the_conversation(crew, gateway
     reply(TRAPPED)
     client, path = Client(), f"/room/{crew.room.pk}/signals/{Signal.objects.get().pk}/"
     client.force_login(crew.phone)
-    form = re.search(r'action="([^"]+)">(?:(?!</form>).)*value="reply"(.*?)</form>', client.get(path).text, re.S)
-    data = dict(re.findall(r'name="(\w+)" value="([^"]+)"', form[2])) | {"do": "reply", "text": "Montez au grenier"}
+    page = client.get(path)
     for _twice in range(2):
-        assert client.post(form[1], data).status_code == 302
+        assert submit(client, page, do="reply", text="Montez au grenier").status_code == 302
     assert "Montez au grenier" in client.get(path).text
     assert sum("Montez au grenier" in text for text in list_sent(gateway)) == 1
     assert [each.delivery_state for each in Reply.objects.all()] == ["sent", "sent"]

@@ -14,7 +14,6 @@ from tests.during.crisis.alerts.alerts_helpers import send
 from tests.during.crisis.alerts.subscribers.helpers import call_next, subscribe, work
 from tests.factories import addresses, rooms
 from tests.foundation.sms.helpers import reply
-from tests.html_forms import read_form
 
 pytestmark = pytest.mark.essential
 
@@ -191,7 +190,7 @@ def test_a_refusal_anywhere_in_the_file_wins(crew, client):
     assert [each.display.detail[:14].split() for each in page.context["report"].select("new", "known")] == [
         ["06", "39", "98", "00", "02"]
     ] * 2
-    report = client.post(path, read_form(page, "file_content")).context["report"]
+    report = import_pages.confirm(client, page).context["report"]
     assert list(AlertSubscriber.objects.values_list("name", "other_numbers")) == [("Eva Roy", [])]
     assert (report.counts["new"], len(import_pages.list_skipped(report)), import_pages.list_warnings(report)) == (
         1,

@@ -9,7 +9,7 @@ from boucle.foundation.core import clock
 from tests.during.crisis.alerts.subscribers.helpers import subscribe
 from tests.factories import address_towns, orders, rooms, situations
 from tests.factories.lesson_pages import client_for
-from tests.front import read_form
+from tests.html_forms import list_forms, submit
 
 INSIDE, OUTSIDE = "Rue de la Fenderie 8", "Sur les Heids 3"
 LUC = {"name": "Luc Collard", "phone": "+32470000101", "address": "Rue de la Fenderie 1"}
@@ -28,18 +28,21 @@ def route(crew, name, *args):
     return reverse(f"crisis:{name}", args=[crew.room.pk, *args])
 
 
-def tell(crew, what, page="evacuation", **answers):
-    visitor = Client()
+def tell(crew, what, page="evacuation", key=None, **answers):
     url = f"/t/{crew.room.situation.territory.slug}/{page}/"
-    receipt = visitor.post(url, read_form(visitor.get(url), "what") | {"what": what} | answers)
+    visitor = Client()
+    receipt = submit(visitor, _keep_key(visitor.get(url), key), what=what, **answers)
     assert receipt.status_code == 200, receipt.context["form"].errors
     return receipt
 
 
-def call(crew, what, query="", **answers):
+def call(crew, what, query="", key=None, **answers):
     member = client_for(crew.mayor)
-    url = route(crew, "call")
-    page = member.post(url, read_form(member.get(url + query), "what") | {"what": what} | answers, follow=True)
+    blank = _keep_key(member.get(route(crew, "call") + query), key)
+    if isinstance(answers.get("case"), int):  # the picker's script adds this choice to the page
+        page = member.post(route(crew, "call"), blank.read() | {"what": what} | answers, follow=True)
+    else:
+        page = submit(member, blank, what=what, follow=True, **answers)
     assert page.redirect_chain, page.context["form"].errors
     return page
 
@@ -62,3 +65,11 @@ def list_items(crew):
     items = [item for group in list_open_items(situation=crew.room.situation) for item in group.items]
     kinds = (item.key.partition(":")[0] + "!" * item.is_urgent for item in items)
     return sorted(each for each in kinds if each.startswith(("party", "signal", "need")))
+
+
+def _keep_key(page, key):
+    """Return the page's form. With a `key`, it is one that the browser has kept, and may have sent already."""
+    [form] = [each for each in list_forms(page) if each.node.xpath(".//*[@name='what']")]
+    if key:
+        form.node.inputs["key"].value = str(key)
+    return form

@@ -14,7 +14,7 @@ from boucle.during.crisis.signals import classifier
 from boucle.during.mutual_aid.models import Need
 from tests.during.crisis.people.news.helpers import INSIDE, LUC, OUTSIDE, call, count, find, list_items, route, tell
 from tests.factories import orders
-from tests.front import read_form
+from tests.html_forms import read_form, submit
 
 pytestmark = pytest.mark.essential
 
@@ -104,10 +104,10 @@ BUDGETS = {"safe": 15, "staying": 15, "transport": 15, "missing": 15, "informati
 @pytest.mark.parametrize("what", BUDGETS)
 def test_an_answer_takes_few_statements_and_reads_no_case(crew, client, what):
     url = f"/t/{crew.room.situation.territory.slug}/evacuation/"
-    form = read_form(client.get(url), "what") | {"what": what, "theme": "manger" if what == "need" else "", "size": 3}
-    client.post(url, form | LUC)
+    page, answers = client.get(url), {"what": what, "theme": "manger" if what == "need" else "", "size": 3}
+    submit(client, page, **answers, **LUC)
     with CaptureQueriesContext(connection) as captured:
-        client.post(url, form | {"name": "Bouzid", "phone": "0470000102", "address": INSIDE})
+        submit(client, page, **answers, name="Bouzid", phone="0470000102", address=INSIDE)
     statements = [each["sql"] for each in captured]
     assert len(statements) <= BUDGETS[what]
     assert not any(f'FROM "{Case._meta.db_table}"' in each for each in statements)

@@ -15,7 +15,7 @@ from boucle.foundation.core import clock
 from tests.during.crisis.people.news.helpers import INSIDE, LUC, call, check_in, count, find, route, tell
 from tests.during.crisis.shelters.shelters_helpers import another_room
 from tests.factories import orders
-from tests.front import read_form
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.slow
 DUPONT = {"name": "Dupont", "address": INSIDE, "phone": "0475 11 22 02"}
@@ -84,13 +84,13 @@ def test_a_possible_duplicate_is_not_counted_as_a_minimum(crew, mayor):
 
 
 def test_staff_are_asked_whose_number_it_is_unless_the_form_was_queued(crew, mayor):
-    url = route(crew, "call")
-    posted = read_form(mayor.get(url), "what") | DUPONT | {"what": "unheard"}
-    assert list(mayor.post(url, posted).context["form"].errors) == ["caller"]
-    mayor.post(url, posted | {"caller": "own"})
+    blank, answers = mayor.get(route(crew, "call")), DUPONT | {"what": "unheard"}
+    question = submit(mayor, blank, **answers)
+    assert list(question.context["form"].errors) == ["caller"]
+    submit(mayor, question, caller="own")
     assert find(crew, DUPONT["phone"]).name == "Dupont"
     with clock.backdate(clock.now()):
-        assert mayor.post(url, posted | {"name": "Hubin"}).status_code == 302
+        assert submit(mayor, blank, **answers | {"name": "Hubin"}).status_code == 302
 
 
 @pytest.mark.parametrize("what", ["danger", "transport", "missing"])
