@@ -1,0 +1,69 @@
+"""The states of accounts, and the pages of whoever runs the site."""
+
+from allauth.mfa.recovery_codes.internal.auth import RecoveryCodes
+from allauth.mfa.totp.internal.auth import TOTP
+from django.conf import settings
+from django.urls import reverse
+
+from boucle.demo import seed
+from boucle.foundation.accounts import actions as accounts_actions
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import User
+from boucle.foundation.territories.models import Territory
+from tests.factories import accounts, groups, mutual_aid
+from tests.sweeps import answers
+from tests.sweeps.crawl import Walk
+
+
+def technician():
+    """An administrator who coordinates nothing."""
+    user = accounts.user()
+    User.objects.filter(pk=user.pk).update(is_staff=True, is_superuser=True)
+    user.refresh_from_db()
+    yield Walk(user, [reverse("site:setup")], "site server sms standby")
+
+
+def administrator():
+    user = accounts.coordinator(mutual_aid.place())
+    User.objects.filter(pk=user.pk).update(is_staff=True, is_superuser=True)
+    user.refresh_from_db()
+    names = ("site:setup", "accounts:account", "site:datasets", "server:state", "sms:status", "standby:overview")
+    yield Walk(user, [reverse(name) for name in names], "site server sms standby accounts")
+
+
+def invitation():
+    place = mutual_aid.place()
+    user = accounts.coordinator(place)
+    made = accounts_actions.invite(
+        by=user, email="lea@boucle.example", offer=accounts_rules.ScopeOffer(territory=place)
+    )
+    yield Walk(None, [accounts_queries.build_fallback_link(made).removeprefix(settings.ORIGIN)])
+    yield Walk(user, [reverse("accounts:people")])
+
+
+def credentials():
+    """A member without a password, and one with a second factor."""
+    secret = accounts_rules.build_sign_in_secret(accounts.user(password=None))
+    yield Walk(None, [reverse("accounts:link", args=[secret])])
+    yield Walk(accounts.user(password=None), ["/account/password/set/"])
+    careful = accounts.user(answers.MEMBER, password=seed.PASSWORD)
+    TOTP.activate(careful, answers.TOTP_SECRET)
+    RecoveryCodes.activate(careful)
+    yield Walk(
+        careful,
+        [
+            reverse(name)
+            for name in ("mfa_index", "mfa_deactivate_totp", "mfa_reauthenticate", "account_reauthenticate")
+        ],
+    )
+
+
+def village():
+    """The coordinator of a commune that the group hosts, and that is not in crisis."""
+    place = groups.village(Territory.objects.get(slug="millery-69").code).place
+    names = ("site:membership", "site:group_access", "site:leave_group")
+    yield Walk(accounts.coordinator(place), [reverse(name, args=[place.slug]) for name in names])
+
+
+PARTS = (technician, administrator, invitation, credentials, village)
