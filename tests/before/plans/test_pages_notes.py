@@ -263,7 +263,7 @@ def test_an_adopted_change_becomes_the_next_section_version_with_a_link(section:
     html = plan_pages.page(plan_pages.client_for(), f"/n/{note.contribution.reference}/")
     assert ["Intégrée au plan" in html, "Nouveau texte de la section" in html, "Merci." in html] == [True, True, True]
     beside = plan_pages.page(plan_pages.client_for(), f"/s/{section.contribution.reference}/")
-    assert "D’après une note : « Mesuré mardi. »" in beside
+    assert f"D’après la note {note.contribution.reference}" in beside
     assert client.get(path).status_code == 302
     notes_actions.accept_note(note=note, user=plans.manager(section.plan), content={"text": "Encore."})
     assert OutgoingEmail.objects.filter(template="note_answered").count() == 1
@@ -424,3 +424,25 @@ def test_an_adopted_change_keeps_the_review_period_that_no_page_shows() -> None:
     html_forms.submit(client, f"/n/{note.contribution.reference}/take/", "Intégrer au plan")
     section = Section.objects.get(pk=section.pk)
     assert (section.contribution.text, section.review_months) == (plan_pages.OTHER_TEXT, 6)
+
+
+def test_an_applied_note_leaves_none_of_its_words_once_erased(section: Section) -> None:
+    note = plan_pages.change(section)
+    words, reference = note.contribution.title, section.contribution.reference
+    client = plan_pages.client_for(plans.manager(section.plan))
+    html_forms.submit(client, f"/n/{note.contribution.reference}/take/", "Intégrer au plan")
+    assert words in plan_pages.page(plan_pages.client_for(), f"/s/{reference}/")
+    lifecycle_actions.erase(contribution=note.contribution, by=rules.Principal(author_of=note.contribution.uid))
+    for url in (f"/s/{reference}/", f"/s/{reference}/versions/"):
+        assert words not in plan_pages.page(plan_pages.client_for(), url)
+
+
+def test_a_message_typed_on_a_proposal_is_carried_to_its_answer(section: Section) -> None:
+    note = plan_pages.change(section)
+    client = plan_pages.client_for(plans.manager(section.plan))
+    page = html_forms.submit(client, f"/n/{note.contribution.reference}/take/", "Répondre ou", answer="Plus tard.")
+    note.refresh_from_db()
+    assert (page.status_code, note.answer) == (200, "")
+    html_forms.submit(client, page, "Envoyer la réponse", fate=NoteResolution.DECLINED)
+    note.refresh_from_db()
+    assert (note.resolution, note.answer) == (NoteResolution.DECLINED, "Plus tard.")

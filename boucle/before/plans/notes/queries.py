@@ -118,9 +118,12 @@ def merge_into_latest(section: Section, revision: int, proposed: str) -> merge.M
 
 
 def suggest_reason(note: Note) -> str:
-    """Return the reason for the section's history, which is published with the section."""
+    """Return the reason for the section's history, which is published with the section.
+
+    It does not quote a resident's note: the history would keep the words after their author has erased them.
+    """
     if note.source is None:
-        return _("Based on a note: “%(title)s”") % {"title": note.contribution.title}
+        return _("Based on note %(reference)s") % {"reference": note.contribution.reference}
     label = capfirst(note.source_label)
     if not note.section.is_public:
         return _("Source: %(source)s") % {"source": note.source_label}

@@ -51,16 +51,18 @@ def answer_note(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Answer or decline a note, and notify its author."""
     note, user = _get_answerable_note(request, reference)
     url = reverse("plans:note", args=[reference])
+    # The page of a proposal hands over its message to the author, which is shown here before it is sent.
+    posted = None if "carry" in request.POST else form_pages.get_post_data(request)
+    initial = {"fate": NoteResolution.ANSWERED, "answer": request.POST.get("answer") or note.answer}
     return form_pages.form_page(
         request,
-        AnswerForm,
-        form_options={"initial": {"fate": NoteResolution.ANSWERED, "answer": note.answer}},
+        AnswerForm(posted, initial=initial),
         template="plans/work/answer.html",
         title=_("Answer a note"),
         lede=_("Your answer is public. The author receives it by email if they left an address.")
         if notes_rules.can_publish(note)
         else "",
-        submit_label=_("Answer"),
+        submit_label=_("Send the answer"),
         cancel_url=url,
         guards_enter=True,
         save=lambda data: actions.answer_note(
