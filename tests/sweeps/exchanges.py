@@ -94,7 +94,7 @@ def open_client(user, cookies):
         request = RequestFactory().get("/")
         request.session = client.session
         # The pages of credentials ask for a recent password. This one stays recent for the whole crawl.
-        record_authentication(request, user, "password", at=time.time() + 3600)
+        record_authentication(request, user, "password", at=time.time() + 3600, reauthenticated=True)
         request.session.save()
     return client
 

@@ -36,4 +36,5 @@ class Access(StrEnum):
     OPERATE = "operate"
     EXPORT = "export"
     DOCUMENT = "operate or export"
+    HEALTH = "coordinator or administrator"  # whether the site works, which both must be able to see
     ADMINISTRATOR = "administrator"

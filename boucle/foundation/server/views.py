@@ -13,7 +13,6 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from boucle.foundation.accounts.views.administrator import check_operator
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.shortcuts import clean_next_url
 from boucle.foundation.server import rules
@@ -68,7 +67,6 @@ def status_page(request: MemberRequest) -> HttpResponse:
     user = request.user
     if "restore_checked" in request.POST:
         return _confirm_restore(request)
-    check_operator(request)
     if request.method == "POST":
         try:
             messages.success(request, mail_check.send_test_email(to=user.email, timeout=TEST_EMAIL_TIMEOUT_SECONDS))

@@ -15,7 +15,6 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts import queries as accounts_queries
-from boucle.foundation.accounts.views.administrator import check_operator
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import form_pages, phones
 from boucle.foundation.core.fields import PhoneField
@@ -69,7 +68,6 @@ def receive_webhook(request: HttpRequest, token: str) -> HttpResponse:
 @member_view("GET", "POST")
 def gateway_status(request: MemberRequest) -> HttpResponse:
     """Show the state of SMS sending; POST sends a test, retries or lifts today's limit."""
-    check_operator(request)
     user = request.user
     coordinated = accounts_queries.list_coordinated_territories(user).first()
     territory = or_404(coordinated or Territory.objects.open().first())

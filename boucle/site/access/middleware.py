@@ -50,6 +50,8 @@ class AccessMiddleware:
         vars(request)["is_staff_route"] = access != Access.ACCOUNT
         if access == Access.ADMINISTRATOR:
             administrator.check_administrator(request)
+        if access == Access.HEALTH:
+            administrator.check_health_reader(request)
         is_write = request.method not in current_user.SAFE_METHODS
         if user.is_observer and (right := rules.find_missing_right(user, access, is_write=is_write)):
             raise PermissionDenied(DENIED_MESSAGES[right])

@@ -166,6 +166,11 @@ DECLARED = {
             "staff_plan_odt staff_plan_pdf staff_role_pdf staff_sheet_pdf"
         ),
     },
+    Access.HEALTH: {
+        "server": "state",
+        "sms": "status",
+        "standby": "overview",
+    },
     Access.ADMINISTRATOR: {
         "site": "datasets setup",
     },
@@ -197,7 +202,7 @@ ON_LAPTOP = {
         "offer offer_help one_call open_circle register registered_person restore_need restore_offer revise_need "
         "revise_offer rules settle volunteer withdraw_need withdraw_offer write_in_circle"
     ),
-    "plans": "activate call_out play play_alone reached seen",
+    "plans": "activate call_out play play_alone printed reached seen",
     "site": "circle_code code language workshop_code",
     "sms": "status test_link webhook",
     "standby": "laptop laptop_sms sign_in",

@@ -49,6 +49,10 @@ def _is_coordinator(scopes: Scopes) -> bool:
     return any(scope.post == Post.COORDINATOR for scope in scopes)
 
 
+def _coordinates_nothing(scopes: Scopes) -> bool:
+    return not _is_coordinator(scopes)
+
+
 def _speaks_for_guest(scopes: Scopes) -> bool:
     own = [scope.territory for scope in scopes if scope.post == Post.COORDINATOR]
     return bool(own) and all(each.is_guest for each in own)
@@ -227,6 +231,7 @@ STAFF_MENU = (
             ),
             _build_coordinator_item(_("Personal data"), "site:person_data"),
             StaffMenuItem(_("State of this site"), "server:state", _is_coordinator),
+            StaffMenuItem(_("State of this site"), "server:state", _coordinates_nothing, is_for_administrators=True),
             StaffMenuItem(_("Export"), "moderation:export", _can_export),
         ),
         is_footer=True,

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views.administrator import administrator_required, check_operator
+from boucle.foundation.accounts.views.administrator import administrator_required
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import get_post_int
 from boucle.standby.journals import changes, comparison, queries
@@ -23,8 +23,7 @@ from boucle.standby.pairing.queries import describe_status
 
 @member_view("GET", "POST")
 def overview(request: MemberRequest) -> HttpResponse:
-    """Show coordinators the standby laptop's state and conflicts. POST settles one, or receives a hand-back file."""
-    check_operator(request)
+    """Show the standby laptop's state and conflicts. POST settles one, or receives a hand-back file."""
     user = request.user
     if request.method == "POST":
         try:

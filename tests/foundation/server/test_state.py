@@ -22,13 +22,15 @@ def test_it_shows_what_the_doctor_finds_with_what_to_do() -> None:
     assert "État du site" in client.get("/account/people/").content.decode()
 
 
-def test_an_administrator_who_coordinates_nothing_sees_it_and_the_state_of_sms() -> None:
-    library.place("Bron")
-    technician = accounts.user()
+@pytest.mark.parametrize("is_observer", [False, True])
+def test_an_administrator_who_coordinates_nothing_sees_the_site_s_health(is_observer: bool) -> None:
+    place = library.place("Bron")
+    technician = accounts.observer(place) if is_observer else accounts.user()
     User.objects.filter(pk=technician.pk).update(is_staff=True)
     client = Client()
     client.force_login(technician)
-    assert [client.get(url).status_code for url in ("/state/", "/state/sms/")] == [200, 200]
+    assert [client.get(url).status_code for url in ("/state/", "/state/sms/", "/standby/")] == [200, 200, 200]
+    assert 'href="/state/"' in client.get("/setup/").text
 
 
 def test_others_do_not_see_it() -> None:

@@ -17,11 +17,11 @@ from tests.sweeps.crawl import Walk
 
 
 def technician():
-    """An administrator who coordinates nothing."""
-    user = accounts.user()
+    """An administrator who may only read the site's content."""
+    user = accounts.observer(mutual_aid.place())
     User.objects.filter(pk=user.pk).update(is_staff=True, is_superuser=True)
     user.refresh_from_db()
-    yield Walk(user, [reverse("site:setup")], "site server sms standby")
+    yield Walk(user, [reverse("site:setup"), reverse("server:state")], "site server sms standby")
 
 
 def administrator():

@@ -24,9 +24,10 @@ MAX_SIGN_IN_AGE = timedelta(minutes=30)
 TYPING_ALLOWANCE = timedelta(minutes=30)
 
 
-def check_operator(request: MemberRequest) -> None:
+def check_health_reader(request: HttpRequest) -> None:
     """Keep a page about the site's health to coordinators and administrators, who may coordinate nothing."""
-    if not (request.user.is_staff or queries.list_coordinated_territories(request.user).exists()):
+    user = current_user.get_member(request)
+    if not (user.is_staff or queries.list_coordinated_territories(user).exists()):
         raise PermissionDenied(_("This page is for coordinators only."))
 
 

@@ -40,7 +40,7 @@ def outage_notice(context: dict[str, Any], is_wrapped: bool = False) -> dict[str
     return {
         "outage": outage,
         "is_wrapped": is_wrapped,
-        "is_coordinator": Post.COORDINATOR in posts,
+        "reads_health": user.is_staff or Post.COORDINATOR in posts,
         "coordinators": outages.list_coordinators_to_phone(user, getattr(request, "territory", None)),
     }
 
