@@ -27,11 +27,6 @@ EXCEPTIONS = [
         "consultations:answer consultations:take_part",
         "consultations_panellist consultations_sheet consultations_shown consultations_voice",
     ),
-    (
-        "the plan notes its last printing, to list what has changed since",
-        "plans:staff_plan_docx plans:staff_plan_odt plans:staff_plan_pdf",
-        "plans_plan",
-    ),
     ("a village's log notes that its group has read an emergency", "crisis:escalated", "watch_logentry watch_room"),
     ("recovery codes are shown only once", "mfa_view_recovery_codes", "mfa_authenticator"),
     ("a crisis's empty room is created when it is first needed", "moderation:situation_close", "watch_room"),
@@ -66,6 +61,7 @@ UNOPENED = {
         account/oidc/<str:provider_id>/login/ account/oidc/<str:provider_id>/login/callback/ openid_connect_callback
         openid_connect_login socialaccount_login_error
     """,
+    "it needs a browser's authenticator": "mfa_edit_webauthn mfa_remove_webauthn",
     "it exists on the demo site only": "demo:components demo:try messages:mailbox messages:mailbox_mail",
     "it exists on a standby laptop only": "standby:laptop standby:laptop_sms standby:sign_in",
     "it needs a worker, backups or a setting": "server:metrics server:ready site:backup opendata:import_report",

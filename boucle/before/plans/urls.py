@@ -125,6 +125,7 @@ urlpatterns = [
     # Documents
     path("plans/offline.js", serve_worker, name="offline_worker"),
     path(f"{PLAN}paper/", printing_views.document_list, name="documents"),
+    path(f"{PLAN}paper/printed/", printing_views.record_printing, name="printed"),
     path(f"{PLAN}plan.pdf", printing_views.download_plan, name="plan_pdf"),
     path(f"{PLAN}plan.docx", printing_views.download_plan, {"extension": "docx"}, name="plan_docx"),
     path(f"{PLAN}staff/plan.docx", download_staff_plan, STAFF | {"extension": "docx"}, name="staff_plan_docx"),

@@ -28,6 +28,7 @@ from tests import scenes
 from tests.before.plans.interview_helpers import answer, open_town
 from tests.before.plans.village_helpers import get, read_pdf
 from tests.factories import accounts, plan_entries, plan_pages
+from tests.html_forms import submit
 from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
@@ -128,6 +129,8 @@ def test_the_header_counts_changes_since_the_adoption_then_since_the_printing(pc
         sections_actions.revise_section(section=section, user=pcs.created_by, content={"text": "Voir l’atelier."})
         assert "2 changements depuis l’adoption" in get(pcs).text
         get(pcs, "staff/plan.docx")
+        assert "2 changements depuis l’adoption" in get(pcs).text
+        record_printing(pcs)
         assert "Dernière impression le" in get(pcs).text
     with clock.freeze(clock.now() + timedelta(minutes=2)):
         change_barriers(pcs, 40)
@@ -138,10 +141,21 @@ def test_the_header_counts_changes_since_the_adoption_then_since_the_printing(pc
     assert plan_pages.client_for(accounts.stranger()).get(f"/plans/{pcs.slug}/changes/").status_code == 404
 
 
+def record_printing(plan: Plan) -> None:
+    submit(plan_pages.client_for(plan.created_by), f"/plans/{plan.slug}/paper/", "J’ai imprimé cette version")
+
+
+def test_only_staff_record_a_printing(pcs: Plan) -> None:
+    actions.open_to_public(plan=pcs, user=pcs.created_by)
+    stranger = plan_pages.client_for(accounts.stranger())
+    assert "J’ai imprimé" not in stranger.get(f"/plans/{pcs.slug}/paper/").text
+    assert stranger.post(f"/plans/{pcs.slug}/paper/printed/").status_code == 403
+
+
 def test_a_published_revision_is_a_change(pcs: Plan) -> None:
     actions.open_to_public(plan=pcs, user=pcs.created_by)
     section = sections_actions.publish_section(section=pcs.sections.get(content="means"), user=pcs.created_by)
-    get(pcs, "staff/plan.docx")
+    record_printing(pcs)
     with clock.freeze(clock.now() + timedelta(minutes=1)):
         sections_actions.revise_section(section=section, user=pcs.created_by, content={"text": "Voir l’atelier."})
     assert "1 changement depuis la dernière impression" in get(pcs).text

@@ -29,7 +29,7 @@ class Plan(models.Model):
     created_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
     opened_at = models.DateTimeField(null=True, blank=True)  # when it became public
     reread_on = models.DateField(null=True, blank=True)  # when it was last adopted, or confirmed as a whole
-    printed_at = models.DateTimeField(null=True, blank=True)  # when staff last downloaded the whole plan
+    printed_at = models.DateTimeField(null=True, blank=True)  # when staff last said that they had printed it
 
     class Meta:
         ordering = ["name", "id"]

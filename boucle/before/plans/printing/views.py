@@ -5,10 +5,12 @@ from datetime import timedelta
 from urllib.parse import urlsplit
 
 from django.conf import settings
+from django.contrib import messages
 from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.utils.text import slugify
+from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from boucle.before.plans import queries, rules, views
@@ -64,10 +66,17 @@ def download_plan(request: HttpRequest, slug: str, is_staff: bool = False, exten
         document = build_document(whole_plan.plan.replaced_by)
     else:
         document = documents.build_plan_document(whole_plan)
-    response = _send_document(request, whole_plan, document, "plan", whole_plan.contacts, extension)
-    if whole_plan.is_staff:
-        actions.record_printing(whole_plan.plan)
-    return response
+    return _send_document(request, whole_plan, document, "plan", whole_plan.contacts, extension)
+
+
+@member_view("POST")
+def record_printing(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """Note that the paper plan is up to date. A download does not show it: the file may only be read."""
+    plan = entries_views.get_readable_plan(request, slug)
+    rules.check_staff(plan, request.user)
+    actions.record_printing(plan)
+    messages.success(request, _("Changes are now counted from this printing."))
+    return redirect("plans:plan", slug)
 
 
 @member_view("GET")
