@@ -269,6 +269,13 @@ def count_received(room: Room) -> int | None:
     return total
 
 
+def build_url(shelter: Shelter, room: Room) -> str:
+    """Link to a shelter from a room. Another room's register may be closed to the reader, so that leads to the list."""
+    if shelter.room_id != room.pk:
+        return reverse("crisis:shelters", args=[room.pk])
+    return reverse("crisis:shelter", args=[room.pk, shelter.pk])
+
+
 def format_occupancy(shelter: Shelter) -> str:
     return ngettext("%(count)d person present", "%(count)d people present", shelter.occupancy) % {
         "count": shelter.occupancy

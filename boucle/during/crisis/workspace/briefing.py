@@ -44,7 +44,7 @@ def load_briefing(room: Room, handover: Handover) -> Briefing:
             Line(
                 each.name,
                 shelters_queries.format_occupancy(each),
-                reverse("crisis:shelter", args=[each.room_id, each.pk]),
+                shelters_queries.build_url(each, room),
                 "house",
             )
             for each in shelters

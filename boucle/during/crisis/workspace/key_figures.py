@@ -87,7 +87,7 @@ def _list_shelter_figures(room: Room) -> list[KeyFigure]:
     present = people.count_sheltered(room, shelters)
     url = reverse("crisis:shelters", args=[room.pk])
     if len(shelters) == 1:
-        url = reverse("crisis:shelter", args=[shelters[0].room_id, shelters[0].pk])
+        url = shelters_queries.build_url(shelters[0], room)
     total = sum(capacities) if capacities and all(capacities) else None
     note = _("+ %(count)d in another crisis’s shelters") % {"count": present.other} if present.other else ""
     return [KeyFigure(present.own, total, _("people checked in at shelters"), url, note)] if shelters else []
