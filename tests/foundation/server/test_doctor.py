@@ -1,6 +1,8 @@
 """The doctor."""
 
 import json
+import sqlite3
+from contextlib import closing
 from datetime import timedelta
 from io import StringIO
 from pathlib import Path
@@ -100,3 +102,12 @@ def test_a_territory_without_addresses_is_reported_to_the_administrator() -> Non
     assert "boucle addresses load" in found.remedy
     addresses.load()
     assert diagnostics.diagnose_addresses().level == "ok"
+
+
+def test_a_search_index_that_another_process_wrote_is_not_taken_for_damage(tmp_path: Path) -> None:
+    path = tmp_path / "boucle.sqlite3"
+    with staging.use_sqlite_file(path), closing(sqlite3.connect(path, isolation_level=None)) as worker:
+        worker.execute("CREATE VIRTUAL TABLE words USING fts5(text)")
+        for _round in range(2):
+            worker.executemany("INSERT INTO words VALUES (?)", [(f"mot{number}",) for number in range(40)])
+            assert diagnostics.diagnose_integrity().level == "ok"

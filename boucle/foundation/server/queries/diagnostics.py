@@ -4,6 +4,7 @@ import shutil
 import sqlite3
 import sys
 from collections.abc import Callable, Iterator
+from contextlib import closing
 from datetime import timedelta
 from importlib import metadata
 from importlib.util import find_spec
@@ -161,7 +162,8 @@ def diagnose_migrations() -> Finding:
 def diagnose_integrity() -> Finding:
     if connection.vendor != "sqlite":
         return Finding("ok", _("The server checks its own files"))
-    with connection.cursor() as cursor:
+    # On a connection that has read the search index before another wrote to it, SQLite 3.54 reports a wrong checksum.
+    with closing(connection.copy()) as fresh, fresh.cursor() as cursor:
         cursor.execute("PRAGMA quick_check(1)")
         result = cursor.fetchone()[0]
     if result != "ok":
