@@ -446,3 +446,20 @@ def test_a_message_typed_on_a_proposal_is_carried_to_its_answer(section: Section
     html_forms.submit(client, page, "Envoyer la réponse", fate=NoteResolution.DECLINED)
     note.refresh_from_db()
     assert (note.resolution, note.answer) == (NoteResolution.DECLINED, "Plus tard.")
+
+
+def test_a_proposal_that_is_corrected_after_it_was_applied_awaits_a_new_decision(section: Section) -> None:
+    note, manager = plan_pages.change(section), plans.manager(section.plan)
+    client, url = plan_pages.client_for(manager), f"/n/{note.contribution.reference}/"
+    html_forms.submit(client, f"{url}take/", "Intégrer au plan", answer="Merci, bonne idée.")
+    note.refresh_from_db()
+    author = rules.Principal(author_of=note.contribution.uid)
+    notes_actions.revise_note(note=note, text="Elle est inondable.", by=author, proposed="Aller à la halle.")
+    note.contribution.refresh_from_db()
+    lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=manager))
+    page = plan_pages.page(plan_pages.client_for(), url)
+    assert ["halle" in page, "Intégrée au plan" in page, "bonne idée" in page] == [True, False, False]
+    assert url in plan_pages.page(client, f"/plans/{section.plan.slug}/notes/")
+    html_forms.submit(client, f"{url}take/", "Intégrer au plan")
+    section.contribution.refresh_from_db()
+    assert "halle" in section.contribution.text

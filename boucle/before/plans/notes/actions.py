@@ -36,11 +36,19 @@ def save_note_content(contribution: Contribution, content: dict[str, Any]) -> No
     note = Note.objects.filter(pk=contribution.pk).first() or Note(contribution=contribution)
     if note._state.adding:
         note.section = Section.objects.get(contribution__reference=content["section"])
+    if content.get("proposed", note.proposed) != note.proposed:
+        _clear_decision(note)
     note.type = content.get("variety", note.type)
     for name in NOTE_FIELDS:
         if name in content:
             setattr(note, name, content[name])
     note.save(force_insert=note._state.adding)
+
+
+def _clear_decision(note: Note) -> None:
+    """A decision is about the text that staff read. Another text awaits its own."""
+    note.resolution, note.answer = NoteResolution.WAITING, ""
+    note.answered_at = note.answered_by = note.taken_into = None
 
 
 @transaction.atomic
