@@ -64,6 +64,10 @@ def check_staff(plan: Plan, user: accounts_queries.AnyUser) -> None:
         raise ForbiddenError(_("This part of the plan is for its crisis staff."))
 
 
+def can_record_printing(plan: Plan, user: accounts_queries.AnyUser) -> bool:
+    return is_staff(plan, user, Right.OPERATE)
+
+
 def check_download(plan: Plan, user: accounts_queries.AnyUser) -> None:
     """Staff documents hold private numbers. Those who run a crisis need them on paper; others need to export."""
     if not (is_staff(plan, user, Right.OPERATE) or is_staff(plan, user, Right.EXPORT)):

@@ -142,7 +142,17 @@ def test_the_header_counts_changes_since_the_adoption_then_since_the_printing(pc
 
 
 def record_printing(plan: Plan) -> None:
-    submit(plan_pages.client_for(plan.created_by), f"/plans/{plan.slug}/paper/", "J’ai imprimé cette version")
+    submit(plan_pages.client_for(plan.created_by), get(plan, "paper/"), "J’ai imprimé cette version")
+
+
+def test_a_printing_does_not_cover_a_change_made_after_its_page_was_opened(pcs: Plan) -> None:
+    client = plan_pages.client_for(pcs.created_by)
+    page = client.get(f"/plans/{pcs.slug}/paper/")
+    with clock.freeze(clock.now() + timedelta(minutes=1)):
+        change_barriers(pcs, 30)
+        assert "imprimez-le de nouveau" in submit(client, page, "J’ai imprimé", follow=True).text
+    pcs.refresh_from_db()
+    assert pcs.printed_at is None
 
 
 def test_only_staff_record_a_printing(pcs: Plan) -> None:

@@ -1,21 +1,29 @@
 """Record that a plan was printed, and freeze a copy of it when it is adopted."""
 
 from dataclasses import replace
-from datetime import date
+from datetime import date, datetime
 
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
-from boucle.before.plans import actions
+from boucle.before.plans import actions, rules
 from boucle.before.plans.enums import ADOPTIONS, MilestoneType
 from boucle.before.plans.models import AdoptedCopy, Milestone, Plan
 from boucle.before.plans.printing import content, documents
+from boucle.before.plans.sections import changes
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting
+from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.documents import pdf
+from boucle.foundation.lifecycle.rules import ForbiddenError
 
 
-def record_printing(plan: Plan) -> None:
+def record_printing(*, plan: Plan, user: User, shown_at: datetime) -> None:
+    """Note that the paper plan is up to date. Raise if the plan has changed since the page to print it was shown."""
+    if not rules.can_record_printing(plan, user):
+        raise ForbiddenError(_("This part of the plan is for its crisis staff."))
+    if changes.count_changes(plan, shown_at):
+        raise NotAllowedError(_("The plan has just changed: print it again."))
     Plan.objects.filter(pk=plan.pk).update(printed_at=clock.now())
 
 

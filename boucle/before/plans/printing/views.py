@@ -2,10 +2,11 @@
 
 from collections.abc import Iterable
 from datetime import timedelta
+from functools import partial
 from urllib.parse import urlsplit
 
+from django import forms
 from django.conf import settings
-from django.contrib import messages
 from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
@@ -25,7 +26,8 @@ from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock, downloads, page_cache
+from boucle.foundation.core import clock, downloads, form_pages, page_cache
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import LOOPBACK_HOSTS, or_404
 from boucle.foundation.documents.blocks import Document
 from boucle.foundation.documents.responses import send_document
@@ -35,6 +37,10 @@ from boucle.foundation.lifecycle.models import Contact
 MAX_ROLE_LENGTH = 60
 
 CONTACTS_TTL = timedelta(days=7)  # short, because the device may be lost
+
+
+class PrintingForm(ButtonForm):
+    shown_at = forms.DateTimeField(required=False)
 
 
 @require_safe
@@ -49,6 +55,7 @@ def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     context = {
         "plan": plan,
         "is_staff": is_staff,
+        "shown_at": clock.now().isoformat() if is_staff and rules.can_record_printing(plan, request.user) else "",
         "whole_plan": whole_plan,
         "routes": "plans:staff_" if is_private else "plans:",
         "leaflet": saved if saved.is_public or (is_staff and not whole_plan.is_pics) else None,
@@ -74,9 +81,10 @@ def record_printing(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Note that the paper plan is up to date. A download does not show it: the file may only be read."""
     plan = entries_views.get_readable_plan(request, slug)
     rules.check_staff(plan, request.user)
-    actions.record_printing(plan)
-    messages.success(request, _("Changes are now counted from this printing."))
-    return redirect("plans:plan", slug)
+    shown_at = PrintingForm.parse(request)["shown_at"] or plan.created_at
+    record = partial(actions.record_printing, plan=plan, user=request.user, shown_at=shown_at)
+    form_pages.run_with_message(request, _("Changes are now counted from this printing."), record)
+    return redirect("plans:documents", slug)
 
 
 @member_view("GET")
