@@ -88,12 +88,12 @@ class Crawl:
     def run(self, walks):
         """Read first: what follows a button is then explored only as far as it is new."""
         with _offline():
-            readers = {}  # who opened each page
+            readers = {}  # who first opened each page
             offers = []
             for walk in walks:
                 client, first = exchanges.open_client(walk.user, walk.cookies), len(self.gets)
                 offers += self._walk(client, walk)
-                readers |= {request.url: client for request in self.gets[first:] if request.status == 200}
+                readers = {request.url: client for request in self.gets[first:] if request.status == 200} | readers
             self._press_all(offers, depth=0)
             self._open_unlinked(readers)
         return self

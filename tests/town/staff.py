@@ -141,7 +141,8 @@ def _list_choices(town: Town, place: Territory) -> list:
     room = town.crises[place].room
     shelter = town.rng.choice(SHELTERS)
     communes = [town.rng.choice(town.communes).code] * town.rng.randrange(2) if place == town.group else []
-    alert = {"event": town.rng.choice(["flood", "storm"]), "steps": f"Rejoignez : {shelter}.", "communes": communes}
+    alert = {"event": town.rng.choice(["flood", "storm"]), "steps": f"Rejoignez : {shelter}."}
+    alert |= {"communes": communes} if communes else {}
     choices = [
         lambda: send_alert(town, place, **alert),
         lambda: send_alert(town, place, **alert, ready=["leave"]),

@@ -21,6 +21,11 @@ def check_moderate(user: User) -> None:
         raise PermissionDenied(_("This page is for referents and coordinators: your account has no scope yet."))
 
 
+def check_decide_somewhere(user: User) -> None:
+    if not can_moderate(user, Right.DECIDE):
+        raise PermissionDenied(DENIED_MESSAGES[Right.DECIDE])
+
+
 def check_export(user: User) -> None:
     if not can_moderate(user, Right.EXPORT):
         raise PermissionDenied(_("Your account may not export: ask the coordinator of the territory."))

@@ -162,7 +162,7 @@ DECLARED = {
     },
     Access.DOCUMENT: {
         "plans": (
-            "directory_pdf offline offline_copy offline_lasting staff_card_pdf staff_plan_docx "
+            "adopted_pdf directory_pdf offline offline_copy offline_lasting staff_card_pdf staff_plan_docx "
             "staff_plan_odt staff_plan_pdf staff_role_pdf staff_sheet_pdf"
         ),
     },

@@ -100,11 +100,13 @@ def test_forged_references_outside_the_scope_count_for_nothing(signed_in: Signed
     assert "3 are no longer in your scope." in answer.content.decode()
 
 
-def test_without_the_right_to_decide_each_one_is_refused(row: Contribution, signed_in: SignedIn) -> None:
+def test_without_the_right_to_decide_it_is_neither_offered_nor_done(row: Contribution, signed_in: SignedIn) -> None:
     client = signed_in(accounts.referent(row.territory, rights=frozenset({Right.SEE, Right.OPERATE})))
     answer = client.post("/moderation/bulk/", {"verb": "publish", "item": ticked(row)})
     assert states(row) == [State.PROPOSED]
-    assert "outside your scope" in answer.content.decode()
+    assert answer.status_code == 403
+    queue = client.get("/moderation/pending/", {"vue": "perimetre"}).text
+    assert row.title in queue and "/moderation/bulk/" not in queue
 
 
 def test_no_more_than_a_page_is_decided_at_once(row: Contribution, signed_in: SignedIn) -> None:

@@ -5,15 +5,18 @@ from allauth.mfa.totp.internal.auth import TOTP
 from django.conf import settings
 from django.urls import reverse
 
+from boucle.before.plans.models import Plan
 from boucle.demo import seed
+from boucle.demo.villeurbanne import context as villeurbanne
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, groups, mutual_aid
 from tests.sweeps import answers
-from tests.sweeps.crawl import Walk
+from tests.sweeps.crawl import EVERYWHERE, Walk
 
 
 def technician():
@@ -30,6 +33,15 @@ def administrator():
     user.refresh_from_db()
     names = ("site:setup", "accounts:account", "site:datasets", "server:state", "sms:status", "standby:overview")
     yield Walk(user, [reverse(name) for name in names], "site server sms standby accounts")
+
+
+def lesser_rights():
+    """An observer and an operator are offered only what they may open."""
+    town = villeurbanne.get_town()
+    urls = [reverse("site:territory", args=[town.slug]), reverse("moderation:queue")]
+    urls += [reverse("plans:changes", args=[plan.slug]) for plan in Plan.objects.filter(territory=town)]
+    yield Walk(accounts.observer(town), urls, EVERYWHERE)
+    yield Walk(accounts.referent(town, rights=frozenset({Right.SEE, Right.OPERATE})), urls, EVERYWHERE)
 
 
 def invitation():
@@ -66,4 +78,4 @@ def village():
     yield Walk(accounts.coordinator(place), [reverse(name, args=[place.slug]) for name in names])
 
 
-PARTS = (technician, administrator, invitation, credentials, village)
+PARTS = (technician, administrator, lesser_rights, invitation, credentials, village)

@@ -46,6 +46,7 @@ class Item:
     allowed_verbs: frozenset[Verb]
     contacts: tuple[str, ...]  # the contact fields that are filled in ("name", "email", "phone"), without their values
     panels: tuple[registry.Panel, ...]
+    can_decide: bool
 
     @property
     def import_warning(self) -> str:
@@ -71,6 +72,7 @@ def build_item(contribution: Contribution, user: User) -> Item:
         similar=tuple(_list_similar_items(contribution, user, can_merge=Verb.MERGE in allowed_verbs)),
         allowed_verbs=allowed_verbs,
         contacts=tuple(_list_contact_fields(contribution)),
+        can_decide=rules.has_right(contribution, user, Right.DECIDE),
         panels=tuple(panel for each in kind.panels if (panel := each(contribution)) is not None),
     )
 

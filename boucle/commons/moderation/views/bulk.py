@@ -26,6 +26,7 @@ MAX_ITEMS = 50  # per page and per decision
 def bulk_decide(request: MemberRequest) -> HttpResponse:
     """Apply one decision to several items of the queue."""
     rules.check_moderate(request.user)
+    rules.check_decide_somewhere(request.user)
     form = BulkForm(form_pages.get_post_data(request))
     chosen = request.POST.getlist("item")[:MAX_ITEMS]
     if form.is_bound and not chosen:
