@@ -137,7 +137,7 @@ def test_the_demo_has_every_situation_to_walk() -> None:
 @pytest.mark.parametrize(
     ("role", "most"),
     [
-        *((each, FEW_PAGES) for each in (visitor, coordinator, facilitator, crisis_room)),
+        (visitor, FEW_PAGES),  # the sweeps follow the links and press the buttons of staff
         *(
             pytest.param(each, MAX, marks=pytest.mark.exhaustive)
             for each in (*ROLES, facilitator, crisis_room, french_plan, belgian_plan)
