@@ -46,7 +46,10 @@ class Item:
     allowed_verbs: frozenset[Verb]
     contacts: tuple[str, ...]  # the contact fields that are filled in ("name", "email", "phone"), without their values
     panels: tuple[registry.Panel, ...]
-    can_decide: bool
+
+    @property
+    def can_decide(self) -> bool:
+        return bool(self.allowed_verbs & DECIDING_VERBS)
 
     @property
     def import_warning(self) -> str:
@@ -72,7 +75,6 @@ def build_item(contribution: Contribution, user: User) -> Item:
         similar=tuple(_list_similar_items(contribution, user, can_merge=Verb.MERGE in allowed_verbs)),
         allowed_verbs=allowed_verbs,
         contacts=tuple(_list_contact_fields(contribution)),
-        can_decide=rules.has_right(contribution, user, Right.DECIDE),
         panels=tuple(panel for each in kind.panels if (panel := each(contribution)) is not None),
     )
 

@@ -25,7 +25,6 @@ MAX_ITEMS = 50  # per page and per decision
 @member_view("GET", "POST")
 def bulk_decide(request: MemberRequest) -> HttpResponse:
     """Apply one decision to several items of the queue."""
-    rules.check_moderate(request.user)
     rules.check_decide_somewhere(request.user)
     form = BulkForm(form_pages.get_post_data(request))
     chosen = request.POST.getlist("item")[:MAX_ITEMS]

@@ -125,7 +125,7 @@ def _build_item_context(item: moderation_item.Item, queue: moderation_queue.Queu
         "position": index + 1 if index is not None else None,
         "previous": previous,
         "following": following,
-        "can_hold": bool(item.allowed_verbs & moderation_item.DECIDING_VERBS),
+        "can_hold": item.can_decide,
         "can_edit": moderation_item.can_edit(item),
         "is_author_reached": messages_actions.can_notify_author(item.row),
     }

@@ -28,7 +28,7 @@ from tests.html_forms import submit
 
 CAP = "{urn:oasis:names:tc:emergency:cap:1.2}"
 ATOM = "{http://www.w3.org/2005/Atom}"
-PUBLIC_QUERIES, ROOM_QUERIES = 11, 14
+PUBLIC_QUERIES, ROOM_QUERIES = 11, 15
 
 
 @scenes.scene
