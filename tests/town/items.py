@@ -42,7 +42,7 @@ def check_late_team(town: Town, crisis: Situation, name: str) -> None:
     secretary = town.secretaries[crisis.territory]
     [row] = [each for each in _list_rows(town, crisis, "waiting") if name in _read(each)]
     town.note(f"Staff send a team to {name}.")
-    page = secretary.get(row.xpath("string(.//a/@href)"))
+    page = secretary.click(secretary.get(row.xpath("string(.//a/@href)")), "Envoyer une équipe")
     submit(secretary, page, do="task", title="Y aller en barque", to="Pompiers")
     _check_tab(town, crisis, name, "ongoing")
     town.note("The team gives no news for hours.")
