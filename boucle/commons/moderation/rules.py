@@ -23,7 +23,7 @@ def check_moderate(user: User) -> None:
 
 def check_decide_somewhere(user: User) -> None:
     if not can_moderate(user, Right.DECIDE):
-        check_moderate(user)
+        check_moderate(user)  # a member without a scope is told that instead
         raise PermissionDenied(DENIED_MESSAGES[Right.DECIDE])
 
 

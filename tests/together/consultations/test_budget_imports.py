@@ -34,7 +34,7 @@ def upload(row, route, content, **data):
     """Upload a file and import it. If its preview refuses it, the confirmation is sent all the same."""
     client, url = client_for(row.facilitator), consultation_url(row, route)
     file = SimpleUploadedFile("liste.csv", content.encode("cp1252"))
-    page = client.post(url, {"file": file})
+    page = submit(client, url, file=file)
     images = {"images": data.pop("images")} if "images" in data else {}  # a page does not keep chosen files
     if data:
         page = submit(client, page, preview=1, **data)
@@ -183,7 +183,7 @@ def test_no_mark_on_a_ballot_is_misread(opened, content, total, words):
 
 def test_a_total_sent_with_a_file_of_ballots_must_match_it(opened):
     client, url = client_for(opened.facilitator), consultation_url(opened, "paper_import")
-    page = client.post(url, {"file": SimpleUploadedFile("a.csv", "N°;Verger;Fontaine\n1;x;\n2;;x".encode())})
+    page = submit(client, url, file=SimpleUploadedFile("a.csv", "N°;Verger;Fontaine\n1;x;\n2;;x".encode()))
     released = {"count": 3, "go": 1}  # the page now asks for it only with a file of totals
     assert "Valid ballots in this file: 2." in client.post(url, read_form(page, "layout") | released).text
 

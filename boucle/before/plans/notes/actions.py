@@ -46,7 +46,7 @@ def save_note_content(contribution: Contribution, content: dict[str, Any]) -> No
 
 
 def _clear_decision(note: Note) -> None:
-    """A decision is about the text that staff read. Another text awaits its own."""
+    """Make the note wait for a decision again, because staff decided on its former text."""
     note.resolution, note.answer = NoteResolution.WAITING, ""
     note.answered_at = note.answered_by = note.taken_into = None
 

@@ -40,7 +40,7 @@ CONTACTS_TTL = timedelta(days=7)  # short, because the device may be lost
 
 
 class PrintingForm(ButtonForm):
-    shown_at = forms.DateTimeField(required=False)
+    shown_at = forms.DateTimeField()
 
 
 @require_safe
@@ -78,7 +78,7 @@ def download_plan(request: HttpRequest, slug: str, is_staff: bool = False, exten
 
 @member_view("POST")
 def record_printing(request: MemberRequest, slug: str) -> HttpResponseBase:
-    """Note that the paper plan is up to date. A download does not show it: the file may only be read."""
+    """Note that the paper plan is up to date. Downloading the plan is no proof that somebody printed it."""
     plan = entries_views.get_readable_plan(request, slug)
     rules.check_staff(plan, request.user)
     shown_at = PrintingForm.parse(request)["shown_at"] or plan.created_at

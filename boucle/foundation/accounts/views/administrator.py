@@ -25,7 +25,7 @@ TYPING_ALLOWANCE = timedelta(minutes=30)
 
 
 def check_health_reader(request: HttpRequest) -> None:
-    """Keep a page about the site's health to coordinators and administrators, who may coordinate nothing."""
+    """Raise PermissionDenied unless the user is an administrator or a coordinator."""
     user = current_user.get_member(request)
     if not (user.is_staff or queries.list_coordinated_territories(user).exists()):
         raise PermissionDenied(_("This page is for coordinators only."))
