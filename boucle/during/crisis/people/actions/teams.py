@@ -1,6 +1,7 @@
 """Send a team to a case. Its signal carries the task, so that the emergency stays one open item."""
 
 from django.db import transaction
+from django.db.models import QuerySet
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.models import Case
@@ -32,14 +33,21 @@ def send_team(
     room = actions.lock_room(room)
     if read_request is not None:
         claim_need(need=read_request, user=read_request.owner or user)
-    about = Message.objects.filter(queries.match_group(case, "case__")).values("signal")
-    signals = room.signals.filter(queue.OPEN, pk__in=about).order_by("pk")
+    signals = _select_own_signals(case, room)
     asking = signals.filter(queue.URGENT).first() or signals.filter(reading=MessageCategory.REQUEST).first()
     signal = asking or _create_signal(case, room, user)
     if not signal.place:
         Signal.objects.filter(pk=signal.pk).update(place=fit(Signal, "place", case.full_address))
     signal.last_seen_message = last_read
     return triage.assign_task(signal=signal, user=user, title=title, to=to)
+
+
+def _select_own_signals(case: Case, room: Room) -> QuerySet[Signal]:
+    """One that is also about a neighbour would lead the team to either door, and pass for help sent to both."""
+    is_about = queries.match_group(case, "case__")
+    own = Message.objects.filter(is_about).values("signal")
+    shared = Message.objects.filter(~is_about, case__isnull=False, signal__in=own).values("signal")
+    return room.signals.filter(queue.OPEN, pk__in=own).exclude(pk__in=shared).order_by("pk")
 
 
 def _create_signal(case: Case, room: Room, user: User) -> Signal:
