@@ -47,6 +47,7 @@ class Walk:
     urls: list[str]
     namespaces: str = ""
     cookies: dict = field(default_factory=dict)
+    tries_buttons: bool = False  # even those that work for another user, whose rights may be wider
 
 
 @dataclass(frozen=True)
@@ -84,6 +85,7 @@ class Crawl:
     opened: Counter = field(default_factory=Counter)  # by route
     offered: Counter = field(default_factory=Counter)  # by kind of button; and kinds, by route
     done: set = field(default_factory=set)  # the kinds of button that had an effect
+    to_try: dict = field(default_factory=dict)  # by client: a button of each route
 
     def run(self, walks):
         """Read first: what follows a button is then explored only as far as it is new."""
@@ -92,9 +94,12 @@ class Crawl:
             offers = []
             for walk in walks:
                 client, first = exchanges.open_client(walk.user, walk.cookies), len(self.gets)
+                if walk.tries_buttons:
+                    self.to_try[client] = {}
                 offers += self._walk(client, walk)
                 readers = {request.url: client for request in self.gets[first:] if request.status == 200} | readers
             self._press_all(offers, depth=0)
+            self._try_own_buttons()
             self._open_unlinked(readers)
         return self
 
@@ -113,6 +118,13 @@ class Crawl:
             return True
 
         return self._read(client, [("", url) for url in walk.urls], is_worth_opening)
+
+    def _try_own_buttons(self):
+        for offer in [offer for offers in self.to_try.values() for offer in offers.values()]:
+            with _undone(offer.client):
+                form, exchange = next(filling.submit(offer.client, offer.form, offer.button, offer.kind[0]))
+                self.posts.append(_summarize(offer, form, exchange))
+        self.to_try.clear()
 
     def _open_unlinked(self, readers):
         """Open what no page links to, such as the API, with the parameters of the pages that are nearest to it."""
@@ -160,6 +172,8 @@ class Crawl:
                 if form.get_method(button) == "POST" and _is_ours(form.get_action(button)):
                     kind = _get_button_kind(form, button)
                     offers.setdefault(kind, Offer(client, form, button, kind))
+        if client in self.to_try:
+            self.to_try[client] |= {kind[0]: offer for kind, offer in offers.items()}
         return [offer for kind, offer in offers.items() if self._take_offer(kind)]
 
     def _take_offer(self, kind):

@@ -2,6 +2,7 @@
 
 import re
 import time
+import traceback
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -73,6 +74,8 @@ class Exchange:
         return any(html_forms.normalize(error) in text for error in self.errors.values())
 
     def explain(self):
+        if self.response.exc_info:
+            return "".join(traceback.format_exception(self.response.exc_info[1], limit=-4))
         title = "" if self.page is None else html_forms.normalize(" ".join(self.page.xpath("//main//h1//text()")))
         return f"{self.status} {self.errors or self.flashed_errors or title}"
 

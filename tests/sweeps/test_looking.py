@@ -56,9 +56,6 @@ EXCEPTIONS = [
 ]
 MAY_BE_REFUSED = {
     "a map's script asks for it, and does without": "crisis:street_lines",
-    "a known fault: open items and a report's figures link to pages for coordinators, whoever reads them": """
-        library:enquiry moderation:dashboard
-    """,
 }
 # No page of the scene answers a GET on these.
 UNOPENED = {

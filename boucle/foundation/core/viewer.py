@@ -12,6 +12,7 @@ from boucle.foundation.core import django_internals
 WITHHELD = gettext_lazy("Text reserved for the crisis team")
 
 current_request: ContextVar[HttpRequest | None] = ContextVar("current_request", default=None)
+_is_shared: ContextVar[bool] = ContextVar("is_shared", default=False)
 
 
 @contextmanager
@@ -21,6 +22,20 @@ def render_for(request: HttpRequest) -> Iterator[None]:
         yield
     finally:
         current_request.reset(token)
+
+
+@contextmanager
+def render_shared() -> Iterator[None]:
+    """Render what other members will be shown too, whatever their rights beyond operating."""
+    token = _is_shared.set(True)
+    try:
+        yield
+    finally:
+        _is_shared.reset(token)
+
+
+def is_shared() -> bool:
+    return _is_shared.get()
 
 
 def is_read_only(request: HttpRequest) -> bool:

@@ -55,7 +55,8 @@ def share(
         is_reused = slot.can_serve(arrived_at, is_reload=RELOAD_HEADER in request.META)
         if not is_reused:
             started_at = clock.now()
-            slot.value = render()
+            with viewer.render_shared():
+                slot.value = render()
             slot.period = (started_at, clock.now())
         value = cast(T, slot.value)
     if is_reused and on_reuse:

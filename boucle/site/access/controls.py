@@ -1,4 +1,4 @@
-"""Which links and forms a page offers to a read-only member, or on the standby laptop. A courtesy, not the check."""
+"""Which links and forms a page offers to a member, or on the standby laptop. A courtesy, not the check."""
 
 from functools import cache
 from urllib.parse import parse_qs, urljoin, urlsplit
@@ -9,13 +9,23 @@ from django.urls import Resolver404, resolve
 from boucle.foundation.accounts.enums import Access
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import viewer
-from boucle.site.access import routes, rules
+from boucle.site.access import leading, routes, rules
 
 EXCHANGE_FIELD = "exchange_key"  # in the laptop's forms: the time of the last exchange when their page was loaded
 
 
 def is_offered(target: str, *, is_write: bool = False) -> bool:
     """`target` is a route's name or a URL; "" is the current page."""
+    request = viewer.current_request.get()
+    if request is None:
+        return True
+    if not suits_reader(target, is_write=is_write):
+        return False
+    return viewer.is_shared() or leading.may_follow(request, target, is_write=is_write)
+
+
+def suits_reader(target: str, *, is_write: bool = False) -> bool:
+    """Only a read-only member gets False. It is enough for a menu, which is built from the member's rights."""
     request = viewer.current_request.get()
     if request is None or not viewer.is_read_only(request):
         return True

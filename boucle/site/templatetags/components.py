@@ -58,13 +58,13 @@ def capture(content: SafeString) -> SafeString:
 
 @register.filter
 def may_open(target: str) -> bool:
-    """Guard a hand-written link. Only a read-only member gets False."""
+    """Guard a hand-written link, which its reader may lack the right to follow."""
     return controls.is_offered(str(target or ""))
 
 
 @register.filter
 def may_post(target: str) -> bool:
-    """Guard a hand-written form, or a link to one. Only a read-only member gets False."""
+    """Guard a hand-written form, or a link to one."""
     return controls.is_offered(str(target or ""), is_write=True)
 
 
@@ -126,7 +126,7 @@ def menu(content: SafeString, label: Text = "", icon: str = "") -> SafeString:
 @register.simple_tag
 def nav_link(link: NavLink, is_short: bool = False) -> SafeString:
     """Render a link of the sidebar, or of the tab bar with `is_short`."""
-    if not may_open(link.url):
+    if not controls.suits_reader(link.url):
         return NOTHING
     holds_page = link.is_current and any(child.is_current for child in link.children)
     state = _format_attributes({"aria_current": "true" if holds_page else "page" * link.is_current})

@@ -36,12 +36,13 @@ def administrator():
 
 
 def lesser_rights():
-    """An observer and an operator are offered only what they may open."""
+    """An observer and an operator are offered only what they may open or press."""
     town = villeurbanne.get_town()
     urls = [reverse("site:territory", args=[town.slug]), reverse("moderation:queue")]
     urls += [reverse("plans:changes", args=[plan.slug]) for plan in Plan.objects.filter(territory=town)]
-    yield Walk(accounts.observer(town), urls, EVERYWHERE)
-    yield Walk(accounts.referent(town, rights=frozenset({Right.SEE, Right.OPERATE})), urls, EVERYWHERE)
+    yield Walk(accounts.observer(town), urls, EVERYWHERE, tries_buttons=True)
+    operator = accounts.referent(town, rights=frozenset({Right.SEE, Right.OPERATE}))
+    yield Walk(operator, urls, EVERYWHERE, tries_buttons=True)
 
 
 def invitation():

@@ -4,8 +4,6 @@ from django.http import HttpRequest
 
 from boucle.during.mutual_aid.board import queries
 from boucle.during.mutual_aid.board.callbacks import group_by_person
-from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.shortcuts import or_404
@@ -31,7 +29,6 @@ def build_board_context(territory: Territory, user: User, view: str) -> dict[str
     return {
         "place": territory,
         "view": view,
-        "can_edit_rules": accounts_rules.can(user, Right.DECIDE, territory_id=territory.pk, theme_id=None),
         "current": {view: True},
         "open_count": queries.select_board_needs(territory, user).count(),
         "callback_count": len(group_by_person(queries.select_callbacks(territory, user))),
