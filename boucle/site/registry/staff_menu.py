@@ -2,10 +2,9 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any
 
-from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.module_loading import import_string
@@ -22,7 +21,7 @@ from boucle.foundation.accounts import rules
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core.counts import count_together
+from boucle.foundation.core.counts import Column, compile_count, count_together
 from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
@@ -286,23 +285,24 @@ def _find_switched_off(items: Iterable[StaffMenuItem], territories: list[Territo
 
 
 def _count_waiting(
-    request: HttpRequest, scopes: Scopes, records: dict[str, QuerySet[Any]], place: Territory | None
+    request: HttpRequest, scopes: Scopes, records: dict[str, Column], place: Territory | None
 ) -> dict[str, int]:
     """Return the number shown beside each menu item, by route name. The same statement looks for `records`."""
     user = current_user.get_member(request)
-    visible = [scope.territory_id for scope in scopes if scope.can_see and scope.theme_id is None]
-    counts = count_together(
-        {
-            "tasks:mine": Task.objects.open().filter(owner=user),
-            "crisis:rooms": Situation.objects.running().filter(match_within(visible)),
-            "town:overview": select_pending_holders(place) if place else Holder.objects.none(),
-            "mutual_aid:board": select_open_needs().filter(
-                match_granting(visible, GroupAccess.NAMES, "contribution__territory")
-            ),
-        },
-        tested=records,
-    )
+    visible = tuple(scope.territory_id for scope in scopes if scope.can_see and scope.theme_id is None)
+    holders = select_pending_holders(place) if place else Holder.objects.none()
+    counts = count_together({**_compile_counts(user.pk, visible), "town:overview": holders, **records})
     return counts | {"moderation:pending": queue.count_assigned(user, scopes) if _can_decide(scopes) else 0}
+
+
+@lru_cache(maxsize=tools.MAX_COMPILED)
+def _compile_counts(user_id: int, visible: tuple[int, ...]) -> dict[str, Column]:
+    is_granted = match_granting(visible, GroupAccess.NAMES, "contribution__territory")
+    return {
+        "tasks:mine": compile_count(Task.objects.open().filter(owner=user_id)),
+        "crisis:rooms": compile_count(Situation.objects.running().filter(match_within(visible))),
+        "mutual_aid:board": compile_count(select_open_needs().filter(is_granted)),
+    }
 
 
 def _is_current(item: StaffMenuItem, url: str, request: HttpRequest) -> bool:

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Any
 
 from django.db.models import Model, QuerySet
@@ -11,11 +12,13 @@ from boucle.after.library.enums import ArticleType, NotebookPreset
 from boucle.after.library.models import Article, Draft, Notebook
 from boucle.before.dominos.models import Inventory, PowerCut
 from boucle.during.mutual_aid.models import Campaign, Circle, InterestCall, RegisteredPerson
+from boucle.foundation.core.counts import Column, compile_test
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.together.consultations.models import Survey
 from boucle.together.workshops.models import Lab
 
 Records = Callable[[Sequence[int]], QuerySet[Any]]  # selects what lies in these territories
+MAX_COMPILED = 1024
 
 
 @dataclass(frozen=True, eq=False)
@@ -115,9 +118,16 @@ TOOLS = (
 )
 
 
-def select_records(tools: Iterable[Tool], places: Sequence[int]) -> dict[str, QuerySet[Any]]:
-    """Select the tools' records in these territories or inside them, for `count_together`."""
-    return {f"{tool.key}.{at}": select(places) for tool in tools for at, select in enumerate(tool.records)}
+def select_records(tools: Iterable[Tool], places: Sequence[int]) -> dict[str, Column]:
+    """Look for the tools' records in these territories or inside them, with `count_together`."""
+    return {
+        f"{tool.key}.{at}": _compile(select, tuple(places)) for tool in tools for at, select in enumerate(tool.records)
+    }
+
+
+@lru_cache(maxsize=MAX_COMPILED)
+def _compile(select: Records, places: tuple[int, ...]) -> Column:
+    return compile_test(select(places))
 
 
 def holds_data(tool: Tool, counts: Mapping[str, int]) -> bool:

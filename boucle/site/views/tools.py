@@ -37,7 +37,7 @@ def tool_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         if data["is_on"]:
             messages.success(request, _format_added(tool))
         return redirect(request.path)
-    counts = count_together({}, tested=tools.select_records(tools.TOOLS, [territory.pk]))
+    counts = count_together(tools.select_records(tools.TOOLS, [territory.pk]))
     holding_data = {tool for tool in tools.TOOLS if tools.holds_data(tool, counts)}
     switched_on = {TOOLS_BY_KEY.get(key) for key in territory.tools.split()}
     context = {
