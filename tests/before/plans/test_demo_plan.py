@@ -77,6 +77,7 @@ def test_notes_cover_every_outcome(plan: Plan) -> None:
         ]
     )
     assert notes.get(resolution=NoteResolution.TAKEN).taken_into == section(plan, liege_basin.WATER_SECTION)
+    assert notes.filter(resolution=NoteResolution.WAITING).exclude(proposed="").count() == 1
 
 
 def test_a_run_with_computed_measures_and_a_consultation_are_joined_to_sections(plan: Plan) -> None:
