@@ -79,10 +79,6 @@ class Visitor(RequestFactory):
         assert links, f"{page.path} has no link “{label}”"
         return self.get(urljoin(page.path, links[0]))
 
-    def press(self, path, **fields):
-        """Post a button's fields, with the visitor's CSRF token."""
-        return self.post(path, {"csrfmiddlewaretoken": self.cookies["csrftoken"].value, **fields})
-
     def _keep_cookie(self, cookies):
         for name, cookie in cookies.items():
             self.cookies[name] = cookie.value

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import cached_property
 from urllib.parse import urldefrag, urljoin, urlsplit
 
 from lxml import html
@@ -25,7 +26,7 @@ class Form:
     node: html.FormElement
     page_url: str
 
-    @property
+    @cached_property
     def controls(self):
         """The enabled fields and buttons, with those that join the form by their `form` attribute."""
         inside = f".//*[{CONTROLS}][not(@form)][{ENABLED}]"
@@ -37,7 +38,7 @@ class Form:
     def buttons(self):
         return [control for control in self.controls if get_type(control) == "submit"]
 
-    @property
+    @cached_property
     def fields(self):
         others = {"submit", "button", "reset"}
         return [control for control in self.controls if control.get("name") and get_type(control) not in others]
@@ -73,7 +74,7 @@ class Form:
         return urldefrag(urljoin(self.page_url, _get_attribute(self.node, button, "action", ""))).url
 
 
-def submit(client, page, button="", /, *, follow=False, headers=None, **typed):
+def submit(client, page, button="", /, *, follow=False, headers=None, unoffered=None, **typed):
     """Submit a form with the values that it shows and those that are `typed`, and return the response.
 
     `page` is a URL, a response or one `Form`. `button` is some of a button's words, or the path to which it posts.
@@ -81,9 +82,12 @@ def submit(client, page, button="", /, *, follow=False, headers=None, **typed):
 
     A typed name is a field's or a button's. A choice, a button or a hidden field takes only a value that the page
     offers, so `do="erase"` also picks the form. A list gives several values, and `True` ticks every box of a name.
+
+    `unoffered` holds what is sent although the page lacks it: a script's field, or a released, stale or forged value.
     """
     page = open_page(client, page) if isinstance(page, str) else page
     form, pressed, data = _choose([page] if isinstance(page, Form) else list_forms(page), button, typed)
+    data |= unoffered or {}
     options = {"headers": headers} | ({"follow": True} if follow else {})  # only Django's client takes `follow`
     if form.get_method(pressed) == "GET":
         return client.get(form.get_action(pressed).partition("?")[0], data, **options)

@@ -80,8 +80,8 @@ def rehouse_everybody(ledger: Ledger) -> None:
 def ask_for_erasure(ledger: Ledger, resident: Resident) -> None:
     ledger.town.note(f"{resident.name} asks to be erased.")
     url = reverse("site:person_data", args=[ledger.commune.slug])
-    found = html.fromstring(ledger.secretary.press(url, who=resident.phone).text)
-    ledger.secretary.press(url, who=resident.phone, do="erase", keys=found.xpath("//*[@name='keys'][@checked]/@value"))
+    found = submit(ledger.secretary, url, "Rechercher", who=resident.phone)
+    submit(ledger.secretary, submit(ledger.secretary, found, do="review"), do="erase")
 
 
 def run_worker() -> None:

@@ -55,10 +55,15 @@ def _url(ledger: Ledger, route: str, *args) -> str:
     return reverse(f"crisis:{route}", args=[ledger.crisis.pk, *args])
 
 
-def _press(ledger: Ledger, url: str, **fields):
-    page = ledger.secretary.press(url, **fields)
+def _press(ledger: Ledger, form, **fields):
+    page = submit(ledger.secretary, form, **fields)
     assert page.status_code == 200, checks.read_text(page)
     return page
+
+
+def _link(ledger: Ledger, case, other) -> None:
+    found = _press(ledger, _url(ledger, "party_same", case.pk), query=other.name)
+    _press(ledger, found, other=other.pk)
 
 
 def subscribe(ledger: Ledger, resident: Resident) -> None:
@@ -71,7 +76,7 @@ def subscribe(ledger: Ledger, resident: Resident) -> None:
 def register(ledger: Ledger, resident: Resident) -> None:
     url = reverse("mutual_aid:add_registered_person", args=[ledger.commune.slug])
     who = {"name": resident.name, "phones": resident.phone, "address": ledger.write_address(resident)}
-    _press(ledger, url, spot="-", remarks="sous oxygène" if resident.is_fragile else "", **who)
+    _press(ledger, url, unoffered={"spot": "-"}, remarks="sous oxygène" if resident.is_fragile else "", **who)
 
 
 def ask_for_transport(ledger: Ledger, resident: Resident) -> None:
@@ -84,15 +89,17 @@ def ask_for_transport(ledger: Ledger, resident: Resident) -> None:
 
 def phone(ledger: Ledger, resident: Resident) -> None:
     who = {"name": resident.name, "phone": resident.phone, "address": ledger.write_address(resident)}
-    call = {"text": f"Nous sommes bloqués {ledger.town.make_word()}", "is_news": "1", "what": "danger", "caller": "own"}
-    _press(ledger, _url(ledger, "call"), case="new", **who, **call)
+    call = {"text": f"Nous sommes bloqués {ledger.town.make_word()}", "what": "danger", "caller": "own"}
+    _press(ledger, _url(ledger, "call"), **who, **call)
     resident.has_given_news = True
 
 
 def add_without_address(ledger: Ledger, resident: Resident) -> None:
     ledger.town.note(f"A relative asks about {resident.name}, and does not know the address.")
     who = {"name": resident.name, "kind": "household", "size": 1}
-    _press(ledger, _url(ledger, "add_party"), form_key=uuid4(), status="to_warn", **who)
+    keys = {"form_key": uuid4(), "csrfmiddlewaretoken": ledger.secretary.cookies["csrftoken"].value}
+    page = ledger.secretary.post(_url(ledger, "add_party"), who | keys | {"status": "to_warn"})  # a released form
+    assert page.status_code == 200, checks.read_text(page)
     resident.has_given_news = True
 
 
@@ -101,7 +108,7 @@ def link_duplicates(ledger: Ledger) -> None:
         cases = _list_cases(resident)
         for other in cases[1:]:
             ledger.town.note(f"Staff link the entries of {resident.name}.")
-            _press(ledger, _url(ledger, "party_link", cases[0].pk), other=other.pk)
+            _link(ledger, cases[0], other)
 
 
 def link_fragile_relative(ledger: Ledger, resident: Resident) -> None:
@@ -110,7 +117,7 @@ def link_fragile_relative(ledger: Ledger, resident: Resident) -> None:
     for each in (resident, relative):
         register(ledger, each)
     link_duplicates(ledger)
-    _press(ledger, _url(ledger, "party_link", _list_cases(resident)[0].pk), other=_list_cases(relative)[0].pk)
+    _link(ledger, _list_cases(resident)[0], _list_cases(relative)[0])
     resident.is_fragile = True
 
 

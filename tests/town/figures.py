@@ -7,6 +7,7 @@ from django.urls import reverse
 from lxml import html
 from pypdf import PdfReader
 
+from tests.html_forms import submit
 from tests.town.ledger import STATES
 
 FIGURE = r"(?:au moins |environ )?\d+"
@@ -59,7 +60,8 @@ def count(figures: dict[str, str], *states: str) -> int:
 
 
 def _begin_report(secretary, crisis) -> str:
-    return secretary.press(reverse("crisis:begin_report", args=[crisis.pk])).path.removesuffix("write/")
+    page, button = (reverse(f"crisis:{name}", args=[crisis.pk]) for name in ("board", "begin_report"))
+    return submit(secretary, page, button).path.removesuffix("write/")
 
 
 def _parse_report(words: str) -> dict[str, str]:

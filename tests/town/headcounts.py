@@ -7,6 +7,7 @@ from lxml import html
 
 from boucle.during.cases import queries, tally
 from boucle.during.cases.enums import CaseState
+from tests.html_forms import submit
 from tests.town.night import Night
 from tests.town.world import Household
 
@@ -14,7 +15,7 @@ from tests.town.world import Household
 def check_found(night: Night, household: Household) -> None:
     """Everybody who was named to Boucle is found by their own commune, or by its group if it has no crisis."""
     crisis = next((each for each in night.crises if each.territory == household.commune), night.crises[-1])
-    page = night.get_secretary(crisis).press(reverse("crisis:people", args=[crisis.pk]), query=household.name)
+    page = submit(night.get_secretary(crisis), reverse("crisis:people", args=[crisis.pk]), query=household.name)
     links = set(html.fromstring(page.text).xpath("//main//a/@href"))
     own = {reverse("crisis:party", args=[crisis.pk, pk]) for pk, owner in night.owners.items() if owner == household}
     assert links & own, f"{crisis} does not find {household.name}, {household.address}."

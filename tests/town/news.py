@@ -1,7 +1,5 @@
 """How a household's news reaches Boucle during the night, and what staff do with their list."""
 
-from uuid import uuid4
-
 from django.urls import reverse
 
 from boucle.during.cases import queries
@@ -9,8 +7,8 @@ from boucle.during.crisis.models import Zone
 from boucle.foundation.core import clock
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Incoming
-from tests.html_forms import read_form, submit
-from tests.town import checks
+from tests.html_forms import submit
+from tests.town import checks, staff
 from tests.town.night import Night, get_street, start_crisis
 from tests.town.world import STREETS, Household
 
@@ -30,6 +28,11 @@ def _pick_own_case(night: Night, crisis, household: Household):
     return night.town.rng.choice([None, *night.list_cases(crisis, household) * 2])
 
 
+def _describe_pick(case) -> dict:
+    """The picker's script adds these fields to the page."""
+    return {"case": case.pk, "seen_at": case.status_at.isoformat() if case.status_at else ""} if case else {}
+
+
 def declare(night: Night, household: Household) -> None:
     status = night.town.rng.choice(["safe", "safe", "transport"])
     night.town.note(f"{household.name}, {household.address}, fill in the evacuation form: {status}.")
@@ -45,10 +48,9 @@ def phone(night: Night, household: Household, crisis=None) -> None:
     case = _pick_own_case(night, crisis, household)
     night.town.note(f"{household.name}, {household.address}, phone {crisis} for help; picked: {case}.")
     who = {"name": household.name, "phone": household.phone, "address": _write_address(household, crisis)}
-    call = {"text": f"Nous sommes bloqués {night.town.make_word()}", "is_news": "1", "what": "danger", "caller": "own"}
-    page = night.get_secretary(crisis).press(
-        reverse("crisis:call", args=[crisis.pk]), case=case or "new", **who, **call
-    )
+    call = {"text": f"Nous sommes bloqués {night.town.make_word()}", "what": "danger", "caller": "own"}
+    url = reverse("crisis:call", args=[crisis.pk])
+    page = submit(night.get_secretary(crisis), url, unoffered=_describe_pick(case), **who, **call)
     assert page.status_code == 200, checks.read_text(page)
     night.hear(household, is_well=False)
 
@@ -79,8 +81,7 @@ def check_in(night: Night, household: Household) -> None:
     night.town.note(f"{household.name}, {household.address}, check in; picked: {case}.")
     who = {"name": household.name, "phone": household.phone, "size": household.size, "address": household.address}
     url = reverse("crisis:shelter", args=[night.shelter.room_id, night.shelter.pk])
-    seen_at = case.status_at.isoformat() if case and case.status_at else ""
-    page = night.get_secretary(crisis).press(url, form_key=uuid4(), case=case or "", seen_at=seen_at, **who)
+    page = submit(night.get_secretary(crisis), url, unoffered=_describe_pick(case), **who)
     assert page.status_code == 200, checks.read_text(page)
     night.hear(household, is_well=True)
     night.truths[household].is_sheltered = True
@@ -109,8 +110,8 @@ def evacuate(night: Night, crisis) -> None:
         return
     night.town.note(f"{crisis} evacuates the {street}, {commune}.")
     secretary = night.get_secretary(crisis)
-    form = secretary.get(f"/room/{crisis.pk}/map/")  # it no longer offers this kind, but accepts it from an older page
-    secretary.post(form.url, read_form(form, "streets") | {"kind": "evacuated", "streets": name})
+    released = {"kind": "evacuated"}
+    submit(secretary, f"/room/{crisis.pk}/map/", streets=name, unoffered=released)
     assert Zone.objects.filter(room=crisis.pk, created_at=clock.now()).exists(), "The order was refused."
     for each in night.households if (commune, street) not in night.evacuated else ():
         if (each.commune, get_street(each)) == (commune, street):
@@ -120,7 +121,8 @@ def evacuate(night: Night, crisis) -> None:
 
 def start_round(night: Night, crisis) -> None:
     night.town.note(f"{crisis} starts a round of calls.")
-    night.get_secretary(crisis).press(reverse("crisis:round", args=[crisis.pk]))
+    url = reverse("crisis:round", args=[crisis.pk])
+    submit(night.get_secretary(crisis), url, url)
 
 
 def answer_question(night: Night, crisis) -> None:
@@ -132,8 +134,7 @@ def answer_question(night: Night, crisis) -> None:
     case, secretary = night.town.rng.choice(questions), night.get_secretary(crisis)
     is_same = night.owners[case.pk] == night.owners[case.similar_to_id]
     night.town.note(f"{crisis} says that no. {case.pk} {'is' if is_same else 'is not'} no. {case.similar_to_id}.")
-    route = "party_link" if is_same else "party_unlink"
-    secretary.press(_get_url(crisis, case, route), other=case.similar_to_id)
+    staff.compare(secretary, crisis, case, case.similar_to_id, is_same=is_same)
 
 
 def replace_second_crisis(night: Night, _crisis) -> None:

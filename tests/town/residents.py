@@ -4,7 +4,7 @@ from boucle.during.crisis.group import transfers
 from boucle.during.mutual_aid.models import SmsReply
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Incoming
-from tests.html_forms import read_form, submit
+from tests.html_forms import submit
 from tests.town.world import Call, Household, Town
 
 SUBJECTS = (
@@ -92,5 +92,5 @@ def _write(town: Town, household: Household, verb: str, page: str, answers: dict
 def _send(town: Town, visitor, form, answers: dict):
     """The page lists the communes. Any other answer is posted directly, as from a page that asked for free text."""
     if "commune" in answers and answers["commune"] not in [each.name for each in town.communes]:
-        return visitor.post(form.url, read_form(form, "text") | answers)
+        return submit(visitor, form, unoffered={"commune": answers.pop("commune")}, **answers)
     return submit(visitor, form, **answers)

@@ -3,6 +3,7 @@
 from django.urls import reverse
 from lxml import html
 
+from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.group import transfers
 from boucle.during.crisis.models import PublicAlert, Shelter, Team, Transfer
@@ -12,7 +13,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
-from tests.html_forms import read_form, submit
+from tests.html_forms import submit
 from tests.town import checks
 from tests.town.world import Town
 
@@ -88,7 +89,7 @@ def open_shelter(town: Town, place: Territory, name: str) -> Shelter:
 def close_shelter(town: Town, shelter: Shelter) -> None:
     place = shelter.room.situation.territory
     town.note(f"{place} closes the shelter {shelter.name}.")
-    town.secretaries[place].press(f"/room/{shelter.room_id}/shelters/{shelter.pk}/settings/", departing=0)
+    submit(town.secretaries[place], f"/room/{shelter.room_id}/shelters/{shelter.pk}/settings/", departing=0)
     assert Shelter.objects.get(pk=shelter.pk).closed_at
 
 
@@ -101,8 +102,8 @@ def close_road(town: Town, place: Territory) -> None:
 def evacuate(town: Town, place: Territory) -> None:
     town.note(f"{place} evacuates the rue du Pont.")
     form = town.secretaries[place].get(f"/room/{town.crises[place].pk}/map/")
-    released = {"kind": "evacuated", "streets": "rue du Pont", "publish": "1"}  # the map no longer offers this kind
-    town.secretaries[place].post(form.url, read_form(form, "streets") | released)
+    released = {"kind": "evacuated"}
+    submit(town.secretaries[place], form, streets="rue du Pont", publish="1", unoffered=released)
 
 
 def close_crisis(town: Town, place: Territory) -> None:
@@ -121,10 +122,11 @@ def pass_on(town: Town, holder: Territory, item, to: Territory):
     return submit(town.secretaries[holder], town.secretaries[holder].get(url), to=town.crises[to].pk)
 
 
-def answer(town: Town, transfer: Transfer, outcome: str):
+def answer(town: Town, transfer: Transfer, outcome: str, page=None):
+    """`page` is the transfer's, if it was opened earlier."""
     place = transfer.room.situation.territory
     town.note(f"{place} has {outcome} {transfers.describe(transfer.item).reference}.")
-    return town.secretaries[place].press(f"/room/{transfer.room_id}/transfers/{transfer.pk}/", do=outcome)
+    return submit(town.secretaries[place], page or f"/room/{transfer.room_id}/transfers/{transfer.pk}/", do=outcome)
 
 
 def act(town: Town) -> None:
@@ -170,3 +172,9 @@ def _sort_out(town: Town, transfer: Transfer) -> None:
     for call in calls:
         if is_ours:
             call.owner = place
+
+
+def compare(secretary, crisis: Situation, case: Case, other_id: int, *, is_same: bool):
+    """Say whether two entries are one household, on the page of the first."""
+    route = reverse("crisis:party_link" if is_same else "crisis:party_unlink", args=[crisis.pk, case.pk])
+    return submit(secretary, reverse("crisis:party", args=[crisis.pk, case.pk]), route, other=other_id)

@@ -1,7 +1,5 @@
 """How households' states change in the ledger's night, how staff answer Boucle's questions, and the fourth check."""
 
-from uuid import uuid4
-
 from django.urls import reverse
 from lxml import html
 
@@ -35,7 +33,7 @@ def declare(ledger: Ledger, resident: Resident, what: str = "") -> None:
 
 def phone(ledger: Ledger, resident: Resident) -> None:
     answers = _answer(ledger, resident, ledger.town.rng.choice(list(ANSWERS)))
-    page = ledger.secretary.press(_url(ledger, "call"), case="new", is_news="1", caller="own", **answers)
+    page = submit(ledger.secretary, _url(ledger, "call"), caller="own", **answers)
     assert page.status_code == 200, checks.read_text(page)
 
 
@@ -46,7 +44,7 @@ def check_in(ledger: Ledger, resident: Resident) -> None:
     )
     who = _introduce(ledger, resident, gives_size=True)
     ledger.town.note(f"{resident.name} check in.")
-    page = ledger.secretary.press(_url(ledger, "shelter", shelter.pk), form_key=uuid4(), **who)
+    page = submit(ledger.secretary, _url(ledger, "shelter", shelter.pk), **who)
     assert page.status_code == 200, checks.read_text(page)
     resident.state = SAFE
     resident.is_sheltered = resident.is_checked_in_last = True

@@ -77,7 +77,7 @@ class Evening:
 
     def check_in(self, home: Home) -> None:
         self.ledger.town.note(f"{home.resident.name} check in.")
-        self.ledger.secretary.press(self.url("shelter", self.shelter.pk), size=home.size, **self.describe(home))
+        submit(self.ledger.secretary, self.url("shelter", self.shelter.pk), size=home.size, **self.describe(home))
         home.state = "safe"
         home.is_listed = home.is_counted = home.is_sheltered = True
 
@@ -105,8 +105,8 @@ class Evening:
             self.owners.setdefault(pk, actor)
         for _question in range(STEPS):
             if case := Case.objects.exclude(similar_to=None).first():
-                route = "party_link" if self.owners[case.pk] is self.owners[case.similar_to_id] else "party_unlink"
-                self.ledger.secretary.press(self.url(route, case.pk), other=case.similar_to_id)
+                is_same = self.owners[case.pk] is self.owners[case.similar_to_id]
+                staff.compare(self.ledger.secretary, self.ledger.crisis, case, case.similar_to_id, is_same=is_same)
 
     def check(self) -> None:
         listed = [home for home in self.homes if home.is_listed]

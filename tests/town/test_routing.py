@@ -14,7 +14,7 @@ from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms.models import OutgoingSms
-from tests.html_forms import read_form, submit
+from tests.html_forms import submit
 from tests.town import checks, residents, staff
 from tests.town.checks import read_text
 
@@ -55,7 +55,7 @@ def test_a_report_from_a_village_s_page_reaches_that_village_whatever_the_commun
     lecques, salinelles, _villevieille = night.communes
     visitor = night.front.open()
     form = visitor.click(visitor.get("/t/lecques/"), "Signaler un problème")
-    assert visitor.post(form.url, read_form(form, "text") | TRAPPED | {"commune": commune}).status_code == 200
+    assert submit(visitor, form, unoffered={"commune": commune}, **TRAPPED).status_code == 200
     assert TRAPPED["text"] in read_board(night, lecques)
     assert TRAPPED["text"] not in read_board(night, salinelles)
 
@@ -102,11 +102,12 @@ def test_without_a_commune_it_goes_to_the_group_and_the_first_room_to_accept_get
     form(night, household, page="group", commune="Trifouillis")
     assert (list_holders(night), list_offered()) == ([night.group.name], ["Lecques", "Salinelles"])
     first, second = Transfer.objects.order_by("room_id")
-    offer = read_text(night.secretaries[salinelles].get(f"/room/{second.room_id}/transfers/{second.pk}/"))
+    page = night.secretaries[salinelles].get(f"/room/{second.room_id}/transfers/{second.pk}/")
+    offer = read_text(page)
     assert household.address in offer and "Trifouillis" in offer and household.phone not in offer.replace(" ", "")
     assert night.calls[-1].word in read_board(night, lecques)
     assert night.calls[-1].word in read_text(staff.answer(night, first, "accepted"))
-    late = staff.answer(night, second, "accepted")
+    late = staff.answer(night, second, "accepted", page)
     assert late.status_code >= 400 and night.calls[-1].word not in late.text
     assert (list_holders(night), list_offered()) == (["Lecques"], [])
 
@@ -161,7 +162,7 @@ def test_a_transfer_that_nobody_answers_is_reminded_and_can_be_taken_back(night)
     with clock.freeze(clock.now() + ANSWER_WITHIN):
         escalation.escalate_items()
     assert lecques in {email.user.scopes.get().territory for email in OutgoingEmail.objects.exclude(user=None)}
-    night.secretaries[salinelles].press(url, to="keep")
+    submit(night.secretaries[salinelles], url, to="keep")
     assert list_offered() == []
 
 

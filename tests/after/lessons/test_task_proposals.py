@@ -20,7 +20,7 @@ from boucle.foundation.situations.enums import Nature
 from tests import scenes
 from tests.before.plans.interview_helpers import draft_plan
 from tests.factories import accounts, contributions, lessons, plan_pages
-from tests.html_forms import read_form, submit
+from tests.html_forms import submit
 from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
@@ -132,8 +132,8 @@ def test_a_task_changed_meanwhile_is_shown_before_it_is_replaced(plan):
 
 def test_a_task_needs_a_role_a_scenario_of_the_plan_and_a_change(plan):
     url = f"{create_lesson(plan, None)}plan/?task=new&plan={plan.slug}"
-    client, wrong = plan_pages.client_for(plan.created_by), {"title": CAMPING, "scenarios": [0], "delay": "-5"}
-    page = client.post(url, read_form(client.get(url), "title") | wrong | {"accept": "1"})
+    client, wrong = plan_pages.client_for(plan.created_by), {"scenarios": [0], "delay": "-5"}
+    page = submit(client, url, title=CAMPING, accept="1", unoffered=wrong)
     assert set(page.context["form"].errors) == {"role", "delay", "scenarios"}
     assert "inchangée" in open_task(plan, Measure.objects.first().pk)(accept="1").text
     assert not Note.objects.exists()

@@ -245,7 +245,7 @@ def test_each_file_has_its_worksheet_and_columns_and_the_import_is_undone(client
     book = write_xlsx({"S": services, "D": [["Service", "Fournisseur"], ["a", "b"]]})
     sent = {name: SimpleUploadedFile("a.xlsx", book) for name in ("services", "needs")}
     sent["cuts"] = SimpleUploadedFile("c.csv", b"event,day,service,from,to\nSoir,2026-12-07,a,17:00,19:00")
-    page = client.get(client.post(reverse("dominos:import", args=[made.slug]), sent)["Location"])
+    page = submit(client, reverse("dominos:import", args=[made.slug]), follow=True, **sent)
     page = submit(client, page, **{"services-sheet": "S", "needs-sheet": "D", "preview": "1"})
     page = submit(client, page, "Confirmer l’import", **{"services-column_2": "people"})
     assert import_pages.count(page) == {"new": 4} and made.services.get(code="b").people == 9

@@ -23,7 +23,7 @@ from boucle.foundation.tasks.enums import TaskStatus
 from tests import scenes
 from tests.factories import accounts, contributions, plans
 from tests.factories import plan_active as plan_active_factories
-from tests.html_forms import read_form, submit
+from tests.html_forms import submit
 from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
@@ -183,7 +183,7 @@ def test_the_same_form_again_leads_to_the_same_board(row: Scenario) -> None:
 )
 def test_an_invalid_form_shows_errors_and_activates_nothing(row: Scenario, entered: dict[str, str], field: str) -> None:
     client, url = manager_client(row), scenario_url("activate", row)
-    page = client.post(url, read_form(client.get(url), "nature") | {"nature": "exercise"} | entered)
+    page = submit(client, url, nature="exercise", unoffered=entered)
     assert (page.status_code, list(page.context["form"].errors)) == (422, [field])
     assert not Situation.objects.exists()
 

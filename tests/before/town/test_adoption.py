@@ -25,7 +25,7 @@ from tests.before.plans.interview_helpers import get_verdicts
 from tests.before.plans.village_helpers import get, read_pdf
 from tests.before.town.conftest import ANSWERS
 from tests.factories import accounts, plan_active, plans
-from tests.html_forms import list_forms, read_form, submit
+from tests.html_forms import list_forms, submit
 from tests.renamed_models import FormerApps
 from tests.roles import read_main
 
@@ -64,7 +64,7 @@ def test_six_submissions_adopt_a_private_plan_and_publish_only_its_leaflet(empty
 @pytest.mark.parametrize("changes", [{"seen": 1}, {"on": "2099-01-01"}])
 def test_a_refused_adoption_approves_and_publishes_nothing(village, changes):
     url = reverse("plans:adopt", args=[village.plan.slug])
-    assert village.client.post(url, read_form(village.client.get(url), "on") | changes).status_code == 422
+    assert submit(village.client, url, url, unoffered=changes).status_code == 422
     assert not village.plan.sections.exclude(reviewed_on=None).exists() and not Leaflet.objects.get().is_public
 
 

@@ -7,7 +7,7 @@ from boucle.before.town.models import Role
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.models import OutgoingEmail
 from tests.factories import accounts, contributions
-from tests.html_forms import read_form
+from tests.html_forms import submit
 
 INES = ("Inès Morel", "06 39 98 00 02", "ines@exemple.fr")
 PHONE = "06 39 98 00 55"
@@ -24,8 +24,7 @@ def rename(village, name, **answers):
 
 def post_renaming(village, name, **unoffered):
     url = village.url("edit", "directory", village.role("Secrétariat").pk)
-    shown = read_form(village.client.get(url), "contact_name")
-    return village.client.post(url, shown | {"contact_name": name, "contact_phone": PHONE} | unoffered)
+    return submit(village.client, url, contact_name=name, contact_phone=PHONE, unoffered=unoffered)
 
 
 def give_account(place):

@@ -14,7 +14,7 @@ from boucle.commons.imports.report import Display
 from boucle.foundation.territories.models import Territory
 from tests import import_pages, scenes
 from tests.factories import plan_active, plans
-from tests.html_forms import read_form, submit
+from tests.html_forms import submit
 from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
@@ -81,7 +81,7 @@ def test_competing_columns_are_asked_about_even_without_a_preview(client, scenar
 @pytest.mark.parametrize("wrong", [{"minutes": "1"}, {"column_1": ""}, {"column_1": "unknown"}, {"sheet": "Absente"}])
 def test_a_wrong_choice_does_not_lose_the_file(client, scenario, wrong):
     preview = upload(client, scenario, build_workbook())
-    page = client.post(preview.request["PATH_INFO"], read_form(preview, "layout") | wrong)
+    page = submit(client, preview, preview=1, unoffered=wrong)
     assert page.status_code == 422 and list_titles(scenario) == []
     import_pages.confirm(client, submit(client, page, minutes=60, column_1="what", preview=1))
     assert list_titles(scenario) == ["Alerte", "Repli"]

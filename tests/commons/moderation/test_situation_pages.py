@@ -21,7 +21,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.commons.moderation.conftest import SignedIn
 from tests.factories import accounts, contributions, library, situations
-from tests.html_forms import read_form, submit
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.django_db
 
@@ -87,9 +87,7 @@ def test_an_invalid_field_is_reported_and_all_input_preserved(
     situations.loaded()
     client = signed_in(accounts.coordinator(place))
     page = client.get(moderation_url(place, "situation_new"), {"template": "canicule"})
-    answer = client.post(
-        page.request["PATH_INFO"], read_form(page, "banner") | {"banner": "Texte bien à moi", field: value}
-    )
+    answer = submit(client, page, banner="Texte bien à moi", unoffered={field: value})
     assert answer.status_code == 422
     assert sentence in " ".join(answer.context["form"].errors[field])
     assert "Texte bien à moi" in answer.content.decode()

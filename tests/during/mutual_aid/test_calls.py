@@ -15,8 +15,8 @@ from boucle.during.mutual_aid.register.actions import purge_register
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
-from tests.during.posts import post_form
 from tests.factories import accounts, mutual_aid, rooms, situations
+from tests.html_forms import submit
 from tests.roles import read_main
 
 LIST = """NOM;Prénom;Téléphone;Adresse;Remarques
@@ -56,7 +56,7 @@ def find(name):
 
 
 def record(client, name, outcome, *, follow=False, **data):
-    return post_form(client, f"/neighbours/call/{find(name).pk}/", {"outcome": outcome, **data}, follow=follow).text
+    return submit(client, f"/neighbours/call/{find(name).pk}/", outcome=outcome, follow=follow, **data).text
 
 
 def test_two_callers_never_get_the_same_person(crew, caller):
@@ -98,9 +98,10 @@ def test_an_emergency_reaches_the_overview_and_the_log_which_has_no_name(crew, c
 
 
 def test_only_somebody_who_saw_the_emergency_ends_it(caller):
+    earlier = caller.get(f"/neighbours/call/{find('Odile').pk}/")
     record(caller, "Odile", "emergency")
     for outcome in ("again", "visit", "fine"):
-        record(caller, "Odile", outcome)
+        submit(caller, earlier, outcome=outcome)
         assert find("Odile").outcome == Outcome.EMERGENCY
     record(caller, "Odile", "referred", heard="Inconsciente, emmenée par les pompiers", knows_emergency="1")
     assert find("Odile").is_safe

@@ -13,7 +13,7 @@ from boucle.together.consultations.panel import imports as panel_imports
 from tests import import_pages, scenes
 from tests.factories import consultations
 from tests.foundation.files.workbooks import write_xlsx
-from tests.html_forms import read_form, submit
+from tests.html_forms import submit
 from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 
 PROJECTS = """N°;Nom du porteur;Intitulé du projet;Coût estimé (€);Description;Latitude;Longitude;Photo
@@ -40,7 +40,7 @@ def upload(row, route, content, **data):
         page = submit(client, page, preview=1, **data)
     if 'name="go"' in page.text:
         return import_pages.confirm(client, page, **images)
-    return client.post(url, read_form(page, "layout") | {"go": 1})
+    return submit(client, page, preview=1, unoffered={"preview": [], "go": 1})  # as from a stale preview
 
 
 @scenes.scene
@@ -184,8 +184,8 @@ def test_no_mark_on_a_ballot_is_misread(opened, content, total, words):
 def test_a_total_sent_with_a_file_of_ballots_must_match_it(opened):
     client, url = client_for(opened.facilitator), consultation_url(opened, "paper_import")
     page = submit(client, url, file=SimpleUploadedFile("a.csv", "N°;Verger;Fontaine\n1;x;\n2;;x".encode()))
-    released = {"count": 3, "go": 1}  # the page now asks for it only with a file of totals
-    assert "Valid ballots in this file: 2." in client.post(url, read_form(page, "layout") | released).text
+    released = {"count": 3, "preview": [], "go": 1}  # the page now asks for it only with a file of totals
+    assert "Valid ballots in this file: 2." in submit(client, page, preview=1, unoffered=released).text
 
 
 @pytest.mark.parametrize(

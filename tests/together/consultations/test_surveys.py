@@ -20,7 +20,7 @@ from boucle.together.workshops.lineage import queries as lineage_queries
 from tests import import_pages, scenes
 from tests.factories import accounts, contributions, mutual_aid, workshops
 from tests.foundation.server.endings_helpers import undo_and_replay
-from tests.html_forms import read_form, submit
+from tests.html_forms import submit
 from tests.together.visits import read, signed_in
 
 NOTES = "Le réseau est tombé. Les voisins sont venus."
@@ -163,7 +163,7 @@ def test_changes_that_would_lose_or_expose_something_are_refused(staff):
         (url("survey_synthesis"), {"synthesis": "Un seul", "is_public": "on"}, "au moins 3"),
     ]:
         assert message in submit(staff, page, **values).text
-    assert "entre-temps" in staff.post(edit, read_form(staff.get(edit), "version") | {"version": 0}).text
+    assert "entre-temps" in submit(staff, edit, edit, unoffered={"version": 0}).text
     assert interview.answers.get().text == NOTES
 
 
@@ -220,18 +220,17 @@ def test_a_passage_keeps_its_place_when_the_notes_are_corrected(staff, position,
     interview, notes = record_uncoded(), "Le bateau, plus d'eau. Pas d'eau."
     interview.answers.update(text=notes)
     answer = interview.answers.get()
-    coding = {f"code_{answer.pk}": "Eau", f"passage_{answer.pk}": "eau", f"position_{answer.pk}": position}
+    coding, by_script = {f"code_{answer.pk}": "Eau", f"passage_{answer.pk}": "eau"}, {f"position_{answer.pk}": position}
     for _ in range(2):
-        page = url("interview", interview.pk)  # its script fills in the position
-        staff.post(page, read_form(staff.get(page), f"code_{answer.pk}") | coding)
+        submit(staff, url("interview", interview.pk), unoffered=by_script, **coding)
     assert Passage.objects.get().start == len(before)
     submit(staff, url("interview_edit", interview.pk), **{name_answer_field(answer.question): f"Eau coupée. {notes}"})
     assert queries.split_answer(interview.answers.get())[:2] == [(f"Eau coupée. {before}", False), ("eau", True)]
 
 
 def test_an_answer_to_a_question_that_was_removed_meanwhile_is_not_dropped(staff):
-    stale = {"site": Survey.objects.get().sites.first().pk, "answer_0": NOTES}
-    page = staff.post(url("interview_new"), read_form(staff.get(url("interview_new")), "site") | stale)
+    site = Survey.objects.get().sites.first().pk
+    page = submit(staff, url("interview_new"), site=site, unoffered={"answer_0": NOTES})
     assert page.status_code == 422 and NOTES in page.text and not Interview.objects.exists()
 
 

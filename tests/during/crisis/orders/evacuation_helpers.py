@@ -6,12 +6,15 @@ from boucle.during.crisis.models import Team
 from boucle.during.crisis.reports import figures
 from boucle.foundation.core import clock
 from tests.during.crisis.people.town import url
-from tests.during.posts import post_form
+from tests.html_forms import submit
 
 
 def say(client, case, status, *, follow=False, **fields):
-    seen = case.status_at.isoformat() if case.status_at else ""
-    return post_form(client, url(case), {"status": status, "seen_at": seen, **fields}, follow=follow)
+    """The member's page dates from when `case` was loaded."""
+    stale = {"seen_at": fields.pop("seen_at", case.status_at.isoformat() if case.status_at else "")}
+    if "expected" in fields:  # a site's counts have their own form, and the released one took both
+        return submit(client, url(case), follow=follow, unoffered=stale | {"status": status}, **fields)
+    return submit(client, url(case), status=status, follow=follow, unoffered=stale, **fields)
 
 
 def give_streets(mayor, crew, name="Équipe 1"):

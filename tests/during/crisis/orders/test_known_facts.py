@@ -25,6 +25,7 @@ from tests.during.crisis.orders.evacuation_helpers import say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
 from tests.factories import plan_entries, plans
 from tests.factories.orders import approve, draft_order, draft_return, give_order, order_return
+from tests.html_forms import submit
 from tests.roles import read_main
 
 pytestmark = [pytest.mark.essential, pytest.mark.usefixtures("gateway")]
@@ -99,8 +100,11 @@ def test_a_shelter_in_the_hazards_zone_is_marked_and_never_first(crew, mayor):
 
 def test_the_return_changes_no_state_and_no_count_of_doors(crew, mayor):
     zone = evacuate(crew, COURT, "rue des Tilleuls")
-    for name, status in (("Aimé", "left"), ("Paul", "well"), ("1 Chemin", "left")):
-        say(mayor, find(crew, name), status)
+    for name in ("Aimé", "1 Chemin"):
+        say(mayor, find(crew, name), "left")
+    submit(
+        mayor, url(find(crew, "Paul")), status="left", unoffered={"status": "well"}
+    )  # from a page older than the order
     before = tally(crew)
     with clock.freeze(clock.now() + timedelta(days=3)):
         mayor.post(reverse("crisis:act_on_zone", args=[crew.room.pk, zone.pk]), {"end": 1})

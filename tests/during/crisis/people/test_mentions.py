@@ -128,7 +128,8 @@ def test_a_colleagues_new_call_outlives_a_closing_from_an_older_page(crew, mayor
 def test_a_status_ends_no_signal_that_is_unread_or_about_somebody_else(crew, mayor):
     send(crew, text=SHUT_IN, address=DOOR, in_danger="yes")
     mentions.catch_up()
-    say(mayor, Case.objects.get(), "hospital")
+    before_the_message = {"last_message": 0}
+    submit(mayor, url(Case.objects.get()), status="hospital", unoffered=before_the_message)
     assert Signal.objects.get().is_open
     first, second = call(mayor, crew, **ORTIZ), call_about(crew, "new", name="Ana Roy")
     mayor.post(page(first.signal, "act_on_signal"), {"do": "join", "other": second.signal_id})
@@ -136,6 +137,15 @@ def test_a_status_ends_no_signal_that_is_unread_or_about_somebody_else(crew, may
     assert Signal.objects.get(pk=first.signal_id).is_open
     say(mayor, find(crew, "Roy"), "hospital")
     assert not Signal.objects.get(pk=first.signal_id).is_open
+
+
+def test_a_team_sent_to_one_of_two_households_of_a_signal_goes_to_its_door_and_leaves_the_other_waiting(crew, mayor):
+    first, second = call(mayor, crew, **ORTIZ), call_about(crew, "new", name="Ana Roy", place="9 rue Haute")
+    mayor.post(page(first.signal, "act_on_signal"), {"do": "join", "other": second.signal_id})
+    shared = Signal.objects.get(messages=first.pk)
+    submit(mayor, url(find(crew, "Roy"), "party_team"), title="Aller la chercher", to="Navette")
+    assert Task.objects.get(is_rescue=True).detail == "9 rue Haute"
+    assert not shared.tasks.exists()
 
 
 @pytest.mark.parametrize("has_seen", [True, False])

@@ -24,10 +24,10 @@ from tests import scenes
 from tests.before.plans.entries_journey_helpers import sign_in
 from tests.during.crisis.people import town
 from tests.during.crisis.people.town import find, tally, url
-from tests.during.posts import post_form
 from tests.factories import accounts, rooms, situations
 from tests.factories.lesson_pages import client_for
 from tests.foundation.offline.journey_helpers import restore, wait_for, wait_until_saved
+from tests.html_forms import submit
 
 AWA = ("Awa N’Diaye", "", "5bis allée du Moulin", "+33639981234")
 # What is typed, a case's name, aliases, address and phones, and its score. The script must give the same.
@@ -91,8 +91,8 @@ def ask(client, *typed, at=""):
 
 
 def arrive(client, offer, size, name="", at="", *, follow=False):
-    data = {"name": name or offer.name, "size": size, "case": offer.id, "seen_at": offer.seen_at}
-    return post_form(client, at or desk(), data, follow=follow)
+    by_script = {"case": offer.id, "seen_at": offer.seen_at}
+    return submit(client, at or desk(), name=name or offer.name, size=size, follow=follow, unoffered=by_script)
 
 
 def occupancies():

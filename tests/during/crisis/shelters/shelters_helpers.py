@@ -2,8 +2,8 @@
 
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import Shelter
-from tests.during.posts import post_form
 from tests.factories import plan_entries, plans, situations
+from tests.html_forms import submit
 
 
 def add_entry(crew, content, contact=None, **fields):
@@ -21,4 +21,4 @@ def open_typed(client, room, name="Gymnase", **data):
 
 
 def arrive(client, url, name="Martin Léa", size=3, *, follow=False, **data):
-    return post_form(client, url, {"name": name, "size": size, **data}, follow=follow)
+    return submit(client, url, name=name, size=size, follow=follow, **data)

@@ -93,14 +93,15 @@ def test_a_shelter_of_a_wider_crisis_is_listed_in_its_commune(db):
 
 
 def test_a_full_shelter_refuses_nobody_and_its_fiche_follows(crew, mayor):
-    url, territory, key = open_typed(mayor, crew.room, capacity=4), crew.room.situation.territory, uuid4()
+    url, territory = open_typed(mayor, crew.room, capacity=4), crew.room.situation.territory
+    form = mayor.get(url)
     territory.refresh_from_db()
     revision = territory.revision
     for _retry in range(2):
-        arrive(mayor, url, form_key=key)
+        arrive(mayor, form)
     territory.refresh_from_db()
     assert territory.revision > revision and list_public_shelters(territory)[0].free_places == 1
-    assert "Ne refusez personne" in arrive(mayor, url, "Diallo", form_key=key, follow=True).text
+    assert "Ne refusez personne" in arrive(mayor, form, "Diallo", follow=True).text
     assert occupancies() == [6] and "complet" in Shelter.objects.get().fiche.title
     assert read_main(mayor.get(f"/room/{crew.room.pk}/")).get("link", "6 en centre d’accueil")
     mayor.post(url, {"do": "leave", "household": Stay.objects.first().pk})
@@ -131,8 +132,9 @@ def test_the_link_keeps_one_register_until_it_is_revoked(crew, mayor):
     assert "Ailleurs" not in page and "112 maintenant" in page and occupancies() == [3, 3]
     assert crew.room.signals.get().urgency == Urgency.HIGH and RegisterAccess.objects.filter(is_by_link=True).exists()
     assert guest.get(f"{link}?paper").content.startswith(b"%PDF")
+    earlier = guest.get(link)
     mayor.post(f"{url}settings/", {"unlink": 1})
-    refused = arrive(guest, link, "Tardif", follow=True)
+    refused = arrive(guest, earlier, "Tardif", follow=True)
     assert refused.status_code == 404 and "Tardif" in refused.text and "Martin" not in refused.text
 
 

@@ -39,10 +39,9 @@ def tell(crew, what, page="evacuation", key=None, **answers):
 def call(crew, what, query="", key=None, **answers):
     member = client_for(crew.mayor)
     blank = _keep_key(member.get(route(crew, "call") + query), key)
-    if isinstance(answers.get("case"), int):  # the picker's script adds this choice to the page
-        page = member.post(route(crew, "call"), blank.read() | {"what": what} | answers, follow=True)
-    else:
-        page = submit(member, blank, what=what, follow=True, **answers)
+    is_picked = isinstance(answers.get("case"), int)  # the picker's script adds its fields to the page
+    picked = {name: answers.pop(name) for name in ("case", "seen_at") if is_picked and name in answers}
+    page = submit(member, blank, what=what, follow=True, unoffered=picked, **answers)
     assert page.redirect_chain, page.context["form"].errors
     return page
 
