@@ -104,7 +104,7 @@ def test_the_return_changes_no_state_and_no_count_of_doors(crew, mayor):
         say(mayor, find(crew, name), "left")
     submit(
         mayor, url(find(crew, "Paul")), status="left", unoffered={"status": "well"}
-    )  # from a page older than the order
+    )  # from an older page
     before = tally(crew)
     with clock.freeze(clock.now() + timedelta(days=3)):
         mayor.post(reverse("crisis:act_on_zone", args=[crew.room.pk, zone.pk]), {"end": 1})
