@@ -27,12 +27,13 @@ def is_offered(target: str, *, is_write: bool = False) -> bool:
 def suits_reader(target: str, *, is_write: bool = False) -> bool:
     """Only a read-only member gets False. It is enough for a menu, which is built from the member's rights."""
     request = viewer.current_request.get()
-    if request is None or not viewer.is_read_only(request):
+    user = current_user.get_member_or_none(request) if request and viewer.is_read_only(request) else None
+    if request is None or user is None:  # they may have just deleted their account
         return True
     access = _index_routes().get(target) or _find_url_access(request, target)
     answers: dict[tuple[Access | None, bool], bool] = vars(request).setdefault("offered", {})
     if (access, is_write) not in answers:
-        missing = rules.find_missing_right(current_user.get_member(request), access, is_write=is_write)
+        missing = rules.find_missing_right(user, access, is_write=is_write)
         answers[access, is_write] = missing is None
     return answers[access, is_write]
 

@@ -21,6 +21,8 @@ def may_follow(request: HttpRequest, target: str, *, is_write: bool) -> bool:
     route = _find_route(target or request.path_info)
     if route in routes.POSTED_BY_DECIDERS and not is_write:
         return True
+    if not is_write and request.resolver_match and route == request.resolver_match.view_name:
+        return True
     user = django_internals.get_loaded_user(request)
     if not route or not isinstance(user, User):
         return True

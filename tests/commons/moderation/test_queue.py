@@ -166,7 +166,7 @@ def test_queue_query_count_does_not_grow_with_the_backlog(bron: Territory, signe
         contributions.contribution(territory=bron, title=f"Titre {number}")
     with CaptureQueriesContext(connection) as many:
         client.get("/moderation/bulk/")
-    assert len(many) == len(few) <= 16
+    assert len(many) == len(few) <= 17
 
 
 def test_dashboard_query_count_does_not_grow_with_the_backlog(bron: Territory, signed_in: SignedIn) -> None:
