@@ -50,6 +50,7 @@ PATTERNS = ("tests/during/crisis/log/test_log_pages.py",)  # each engine has its
 # Tests of the files above that would run no more SQL on PostgreSQL than the others do.
 REPEATS = (
     "tests/commons/search/test_filter.py::",
+    "tests/journeys/test_kill.py::",
     "tests/foundation/server/test_work.py::test_urls_are_loaded_before_a_transaction_needs_them",
     "tests/foundation/territories/addresses/test_real_spellings.py::test_addresses_as_people_write_them",
     "tests/site/test_planted_secrets.py::test_no_route_leaks_a_private_marker[anonymous]",

@@ -50,9 +50,9 @@ test_postgresql() {
 
 failed=0
 echo "== SQLite"
-# More processes than CI has cores, as these tests often wait for a server or a browser.
+# Both engines at once, as these tests often wait for a server or a browser. A third SQLite process only slows the run.
 # Ctrl-C stops a pipeline, unlike `&`.
-test_postgresql | $pytest -n 3 -m "$on_sqlite" || failed=1
+test_postgresql | $pytest -n 2 -m "$on_sqlite" || failed=1
 echo "== PostgreSQL"
 cat "$results/log"
 [ -e "$results/passed" ] || failed=1

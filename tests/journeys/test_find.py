@@ -211,6 +211,7 @@ def test_a_list_a_fiche_and_the_form_are_a_few_phone_screens_long(page: Page, ly
         assert page.evaluate("document.documentElement.scrollHeight") < height, path
 
 
+@pytest.mark.exhaustive  # the sweep of forms and the pages' tests send the same forms
 def test_a_visitor_reports_and_writes(page_without_scripts: Page, lyon: Territory) -> None:
     row = initiatives_factories.published(lyon)
     page = page_without_scripts

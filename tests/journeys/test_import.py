@@ -68,5 +68,6 @@ def test_with_javascript(page: Page, live_server: LiveServer, bron: Territory, f
     run_import(page, live_server, bron, file)
 
 
+@pytest.mark.exhaustive  # the sweep of forms and the pages' tests send the same forms
 def test_without_javascript(page_without_scripts: Page, live_server: LiveServer, bron: Territory, file: Path) -> None:
     run_import(page_without_scripts, live_server, bron, file)

@@ -114,6 +114,7 @@ def plan_exercise(page: Page) -> None:
     expect(page.get_by_role("link", name="Testé lors d’un exercice")).to_be_visible()
 
 
+@pytest.mark.exhaustive  # the sweep of forms and the pages' tests send the same forms
 def test_lessons_are_read_and_advanced_without_scripts(page_without_scripts: Page, plan: Plan) -> None:
     learn(page_without_scripts, plan)
 

@@ -57,6 +57,7 @@ def test_the_demo_plan_is_read_and_ticked_with_scripts(page: Page, plan: Plan) -
     prepare(page, plan)
 
 
+@pytest.mark.exhaustive  # the sweep of forms and the pages' tests send the same forms
 def test_the_demo_plan_is_read_and_ticked_without_scripts(page_without_scripts: Page, plan: Plan) -> None:
     prepare(page_without_scripts, plan)
 

@@ -88,6 +88,7 @@ def walk(page: Page, live_server: LiveServer, plan: Plan) -> None:
     axe.assert_accessible(page)
 
 
+@pytest.mark.exhaustive  # the sweep of forms and the pages' tests send the same forms
 def test_without_javascript(page_without_scripts: Page, live_server: LiveServer, plan: Plan) -> None:
     walk(page_without_scripts, live_server, plan)
 

@@ -142,6 +142,7 @@ def run_journey(page: Page, live_server: LiveServer, place: Territory) -> None:
     decide(page, row)
 
 
+@pytest.mark.exhaustive  # the sweep of forms and the pages' tests send the same forms
 def test_without_javascript(page_without_scripts: Page, live_server: LiveServer, bron: Territory) -> None:
     run_journey(page_without_scripts, live_server, bron)
 

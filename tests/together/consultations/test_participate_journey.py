@@ -69,6 +69,7 @@ def test_somebody_joins_answers_sends_and_changes_with_scripts(page: Page) -> No
     walk(page)
 
 
+@pytest.mark.exhaustive  # the sweep of forms and the pages' tests send the same forms
 def test_somebody_joins_answers_sends_and_changes_without_scripts(page_without_scripts: Page) -> None:
     walk(page_without_scripts)
 

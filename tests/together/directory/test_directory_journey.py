@@ -50,6 +50,7 @@ def find_email_link(live_server: LiveServer, word: str) -> str:
     return live_server.url + next(each[0] for each in reversed(found) if each is not None)
 
 
+@pytest.mark.exhaustive  # the sweep of forms and the pages' tests send the same forms
 def test_two_who_did_not_know_each_other_are_introduced(page_without_scripts: Page, live_server: LiveServer) -> None:
     page, place = page_without_scripts, actors.place()
     contributions.theme()

@@ -102,9 +102,7 @@ def test_the_return_changes_no_state_and_no_count_of_doors(crew, mayor):
     zone = evacuate(crew, COURT, "rue des Tilleuls")
     for name in ("Aimé", "1 Chemin"):
         say(mayor, find(crew, name), "left")
-    submit(
-        mayor, url(find(crew, "Paul")), status="left", unoffered={"status": "well"}
-    )  # from an older page
+    submit(mayor, url(find(crew, "Paul")), status="left", unoffered={"status": "well"})  # from an older page
     before = tally(crew)
     with clock.freeze(clock.now() + timedelta(days=3)):
         mayor.post(reverse("crisis:act_on_zone", args=[crew.room.pk, zone.pk]), {"end": 1})
