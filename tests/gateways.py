@@ -10,7 +10,9 @@ from contextlib import contextmanager, suppress
 from fnmatch import fnmatch
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from boucle.foundation.core import sms
+from django.utils.http import parse_http_date
+
+from boucle.foundation.core import clock, sms
 
 KEY, USER, CONSUMER, ACCOUNT = "a key", "boucle", "a consumer", "sms-ab12-1"
 CLOCK_OFFSET = 3600  # OVHcloud's clock differs from ours
@@ -46,6 +48,7 @@ class Handler(BaseHTTPRequestHandler):
             return 401, {}
         if set(self.body) != {"to", "text"} or self.body["to"] in self.server.invalid:
             return 422, {}
+        self.server.validities.append(parse_http_date(self.headers["Expires"]) - clock.now().timestamp())
         return 202, {"id": self.server.accept(self.body["to"], self.body["text"])}
 
     def answer_brevo(self):
@@ -88,6 +91,7 @@ class Handler(BaseHTTPRequestHandler):
                 "message",
                 "receivers",
                 "coding",
+                "validityPeriod",
             }:
                 return self.answer_ovh_job()
             case "GET", ["incoming"] | ["virtualNumbers", "0033639980000", "incoming"]:
@@ -111,6 +115,7 @@ class Handler(BaseHTTPRequestHandler):
             server.blocked.append(text)
             return 200, {"ids": [1], "invalidReceivers": []}
         invalid = [each for each in numbers if each in server.invalid or (is_short_number and each[:3] != "+33")]
+        server.validities.append(self.body["validityPeriod"] * 60)
         ids = [server.accept(number, text) for number in numbers if number not in invalid]
         return 200, {"ids": ids, "invalidReceivers": invalid}
 
@@ -125,6 +130,7 @@ class Handler(BaseHTTPRequestHandler):
         [number] = self.body["phoneNumbers"]
         if self.path != "/message" or number in self.server.invalid or self.body["ttl"] < 5:
             return 400, {"message": "invalid phone number"}
+        self.server.validities.append(self.body["ttl"])
         self.server.priorities.append(self.body.get("priority", 0))
         return 202, {"id": str(self.server.accept(number, self.body["textMessage"]["text"])), "state": "Pending"}
 
@@ -140,6 +146,7 @@ class Gateway(ThreadingHTTPServer):
         self.sent, self.times, self.invalid, self.webhooks, self.inbox = [], [], set(), {}, {}
         self.failure, self.latency, self.rate = None, 0.0, 0
         self.rights, self.blocked, self.priorities = ["*"], [], []
+        self.validities = []  # in seconds
         self.lock, self.released = threading.Lock(), threading.Event()
 
     def accept(self, number, text):

@@ -1,5 +1,6 @@
 """The base class of SMS backends, with its HTTP client, errors and data classes."""
 
+import math
 from abc import ABC, abstractmethod
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -12,7 +13,7 @@ import urllib3
 from django.http import HttpRequest
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import http_client
+from boucle.foundation.core import clock, http_client
 from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OutgoingSms
 
@@ -26,6 +27,11 @@ ERRORS_BY_STATUS = {
     422: ErrorType.RECIPIENT,
     429: ErrorType.RATE,
 }
+
+
+def count_valid_minutes(message: OutgoingSms) -> int:
+    """Operators keep an SMS for days, and a phone that comes back on would get an order that has ended."""
+    return max(1, math.ceil((message.expires_at - clock.now()).total_seconds() / 60))
 
 
 @dataclass(frozen=True)

@@ -4,6 +4,7 @@ from contextlib import suppress
 
 import orjson
 from django.http import HttpRequest
+from django.utils.http import http_date
 
 from boucle.foundation.sms.backends.base import (
     Backend,
@@ -19,7 +20,9 @@ class GenericBackend(Backend):
 
     def send(self, message: OutgoingSms) -> str:
         body = orjson.dumps({"to": message.number, "text": message.text})
-        content = self.request("POST", self.url, body=body, headers={"Authorization": f"Bearer {self.config.key}"})
+        # The expiry is a header, since a relay written for an earlier release may refuse a body with another key.
+        headers = {"Authorization": f"Bearer {self.config.key}", "Expires": http_date(message.expires_at.timestamp())}
+        content = self.request("POST", self.url, body=body, headers=headers)
         with suppress(ValueError):  # the id is optional
             return str(parse_object(content).get("id") or "")
         return ""

@@ -10,6 +10,7 @@ from boucle.foundation.sms.backends.base import (
     GatewayError,
     Incoming,
     Receipt,
+    count_valid_minutes,
 )
 from boucle.foundation.sms.enums import ErrorType, Priority
 from boucle.foundation.sms.models import OutgoingSms
@@ -33,6 +34,7 @@ class KannelBackend(Backend):
             "charset": "UTF-8",
             "coding": 2 if sms.measure_message(message.text).non_gsm else 0,
             "priority": KANNEL_PRIORITIES[Priority(message.priority)],
+            "validity": count_valid_minutes(message),
             "dlr-mask": DLR_MASK,
             "dlr-url": f"{self.config.webhook_url}?message={message.pk}&dlr=%d",
             **({"from": self.config.sender} if self.config.sender else {}),

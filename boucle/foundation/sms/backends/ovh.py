@@ -20,6 +20,7 @@ from boucle.foundation.sms.backends.base import (
     GatewayError,
     Incoming,
     Receipt,
+    count_valid_minutes,
     parse_response,
 )
 from boucle.foundation.sms.enums import ErrorType
@@ -27,6 +28,7 @@ from boucle.foundation.sms.models import OutgoingSms
 
 IS_DELIVERED_BY_CODE = {"1": True, "2": False, "16": False}
 DELIVERED_PTT = "4"
+MAX_VALID_MINUTES = 2880  # OVHcloud's default
 MAX_LENGTH = 918
 
 
@@ -52,6 +54,7 @@ class OvhBackend(Backend):
             "message": message.text,
             "receivers": [message.number],
             "coding": "8bit" if sms.measure_message(message.text).non_gsm else "7bit",
+            "validityPeriod": min(count_valid_minutes(message), MAX_VALID_MINUTES),
         }
         job = parse_response(self._post_job(body))
         if job.get("invalidReceivers"):
