@@ -19,6 +19,7 @@ from django.core.mail.backends.base import BaseEmailBackend
 from django.db import DatabaseError, transaction
 from django.template.loader import render_to_string
 from django.utils import translation
+from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
@@ -144,11 +145,19 @@ def _open_connection(backend: BaseEmailBackend) -> None:
         ) from error
 
 
+def _render(email: OutgoingEmail, context: dict[str, object]) -> tuple[str, str]:
+    """A subject shows on a locked screen, so it never quotes a text that is not meant to be published."""
+    template = f"messages/mail/{email.template}.txt"
+    subject, body = engine.split_subject(render_to_string(template, context))
+    if context.get("is_private") or context.get("is_silent"):
+        subject, _body = engine.split_subject(render_to_string(template, {**context, "title": _("private message")}))
+    return subject, body
+
+
 def build_email_message(email: OutgoingEmail, address: str, backend: BaseEmailBackend) -> EmailMultiAlternatives:
     with translation.override(email.language):
         unsubscribe_path = queries.build_unsubscribe_path(email)
-        text = render_to_string(f"messages/mail/{email.template}.txt", _build_template_context(email, unsubscribe_path))
-        subject, body = engine.split_subject(text)
+        subject, body = _render(email, _build_template_context(email, unsubscribe_path))
         page = render_to_string("messages/mail/base.html", {"subject": subject, "body": engine.render_html(body)})
     mail = EmailMultiAlternatives(
         subject, body, None, [address], connection=backend, headers=_build_headers(email, unsubscribe_path)

@@ -13,8 +13,10 @@ from boucle.during.crisis.signals.actions import verification
 from boucle.during.crisis.signals.actions.verification import Evidence
 from boucle.during.crisis.signals.notices import actions as notices_actions
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.messages import jobs as messages_jobs
+from boucle.foundation.messages.models import OutgoingEmail
 from tests import scenes
 from tests.factories import rooms
 from tests.factories.rooms import Crew
@@ -75,3 +77,13 @@ def test_in_an_exercise_nobody_outside_is_emailed(crew: Crew) -> None:
     Message.objects.filter(signal=signal).update(signal=played)
     verification.confirm_signal(signal=played, user=players.checker, evidence=SEEN)
     assert read_emails() == []
+
+
+def test_no_subject_quotes_a_report(crew: Crew) -> None:
+    reference = report(crew).messages.get().contribution.reference
+    messages_jobs.send_all_due()
+    [receipt] = [each for each in mail.outbox if each.to == ["awa@boucle.example"]]
+    assert receipt.subject == f"Bien reçu : {reference}"
+    OutgoingEmail.objects.filter(template="receipt").update(template="returned", sent_at=None, next_at=clock.now())
+    messages_jobs.send_all_due()
+    assert "message privé" in mail.outbox[-1].subject
