@@ -89,14 +89,25 @@ def test_the_next_run_follows_a_change_a_failure_or_the_period(monkeypatch, comm
     assert refresher.started_at == next_at
 
 
+def test_a_server_restored_without_a_copy_gets_the_emergency_numbers_and_no_order(crew, root):
+    restores.mark_restored(made_at=clock.now())
+    call_command("export", "refresh", *jobs.EMERGENCY_PAGE.arguments)
+    assert [each.name for each in root.glob("**/*.html")] == ["unavailable.html"]
+    assert "112" in (root / "unavailable.html").read_text()
+    restores.confirm_restore()
+    call_command("export", "refresh")
+    assert (root / "index.html").exists()
+
+
 def test_the_copy_is_kept_until_a_restore_is_confirmed(crew, root, monkeypatch):
     refresher = jobs.Refresher((), period=600, rest_factor=3)
     monkeypatch.setattr(jobs, "COMMAND", ("true",))
     monkeypatch.setattr(jobs, "REFRESHERS", [refresher])
+    monkeypatch.setattr(jobs, "EMERGENCY_PAGE", jobs.Refresher((), period=600, rest_factor=0))
     jobs.refresh_if_due()
     restores.mark_restored(made_at=clock.now())
     jobs.refresh_if_due()
-    assert refresher.process is None
+    assert refresher.process is None and jobs.EMERGENCY_PAGE.process.wait() == 0
     with pytest.raises(CommandError, match="conservée"):
         call_command("export", "refresh", "--alerts")
     restores.confirm_restore()

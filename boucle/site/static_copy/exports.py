@@ -64,6 +64,14 @@ def export_alerts(territories: Sequence[Territory], root: Path) -> folder.Change
         return copy.write(root)
 
 
+def export_emergency_page(territories: Sequence[Territory], root: Path) -> folder.Changes:
+    """Write only the page of numbers to call, which says nothing about orders."""
+    name = UNAVAILABLE_PAGE.lstrip("/")
+    page = _SiteCopy(territories, is_partial=True).render("unavailable").encode()
+    with folder.lock(root):
+        return folder.update(root, [name], [(name, page)], bytes, is_partial=True)
+
+
 class _SiteCopy:
     def __init__(
         self, territories: Sequence[Territory], situation: Situation | None = None, *, is_partial: bool = False

@@ -66,12 +66,15 @@ class Refresher:
 
 # The whole site may take minutes, which an alert cannot wait for.
 REFRESHERS = (Refresher(("--alerts",), period=inf, rest_factor=0), Refresher((), period=600, rest_factor=3))
+# A restored server may have no copy to keep, and its proxy would then answer an outage with a bare error.
+EMERGENCY_PAGE = Refresher(("--emergency-page",), period=inf, rest_factor=0)
 
 
 def refresh_if_due() -> None:
     if static_copy.is_kept():
         for refresher in REFRESHERS:
             refresher.suspend()
+        EMERGENCY_PAGE.poll("restored", time.monotonic())
         return
     fingerprint = queries.compute_alerts_fingerprint()
     for refresher in REFRESHERS:

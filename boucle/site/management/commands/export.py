@@ -30,6 +30,7 @@ class Command(BaseCommand):
         site.add_argument("--situation", default="", metavar="SLUG", help="archive only this closed situation")
         refresh = verbs.add_parser("refresh", help="update the copy in BOUCLE_STATIC_COPY, as the worker does")
         refresh.add_argument("--alerts", action="store_true", help="only the home pages and the alerts")
+        refresh.add_argument("--emergency-page", action="store_true", help="only the page of numbers to call")
 
     def handle(self, *args: Any, **options: Any) -> None:
         logging.getLogger("boucle.requests").setLevel(logging.ERROR)  # otherwise each page would log a line
@@ -58,9 +59,11 @@ class Command(BaseCommand):
         territories = list(territories_queries.list_open_territories())
         if not (settings.BOUCLE["STATIC_COPY"] and territories):
             raise CommandError(_("Set BOUCLE_STATIC_COPY and open a territory first."))
+        root = Path(str(settings.BOUCLE["STATIC_COPY"]))
+        if options["emergency_page"]:
+            return exports.export_emergency_page(territories, root)
         if static_copy.is_kept():
             raise CommandError(static_copy.diagnose_static_copy().what)
-        root = Path(str(settings.BOUCLE["STATIC_COPY"]))
         static_files.collect_if_changed()
         if options["alerts"]:
             return exports.export_alerts(territories, root)
