@@ -7,7 +7,7 @@ from itertools import chain, islice
 from pathlib import Path
 
 from django.db import connection, transaction
-from django.db.models import Max, Model
+from django.db.models import Count, Max, Model
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import actions as core_actions
@@ -24,6 +24,7 @@ BATCH_SIZE = 5000
 MAX_IN_VALUES = 500  # per IN clause
 MAX_WORD_LENGTH = 60
 MAX_LISTED_STREETS = 10
+MIN_GUARDED_STREETS = 10  # in a smaller commune, one renaming may halve the list
 SAME_HOUSE_METRES = 50  # a file may give both the gate and the building
 STREET_COLUMNS = (
     "id", "territory_id", "postal_code", "locality", "names", "words", "lat", "lon", "numbers", "is_hamlet",
@@ -42,6 +43,17 @@ class NoKnownCommuneError(ValueError):
     def __init__(self, communes: Sequence[str]) -> None:
         super().__init__(communes)
         self.names = communes
+
+
+class LostStreetsError(ValueError):
+    """The files would leave a commune with less than half of its streets. Its text is for the user."""
+
+    def __init__(self, commune: str, before: int, after: int) -> None:
+        message = _(
+            "Nothing was loaded: %(commune)s would go from %(before)d streets to %(after)d. Download the file again. "
+            "If it is complete, load it with: boucle addresses load --force"
+        )
+        super().__init__(message % {"commune": commune, "before": before, "after": after})
 
 
 @dataclass
@@ -78,6 +90,7 @@ def load_addresses(
     on_progress: ProgressCallback = lambda rows: None,
     only_ids: Collection[int] | None = None,
     on_refresh: progress.Callback = progress.ignore,
+    may_lose_streets: bool = False,
 ) -> ImportReport:
     """Replace the addresses of the communes that appear in the files. If an error is raised, nothing changes."""
     content = ParsedAddresses()
@@ -90,11 +103,25 @@ def load_addresses(
     if not territories:
         raise NoKnownCommuneError([name for name, _count in report.unknown.most_common(3)])
     with transaction.atomic():
+        before = {} if may_lose_streets else _count_streets()
         _replace_streets(content, territories, report)
+        _refuse_large_loss(before)
         actions.bump_revisions(territory_ids=set(territories.values()))
     report.lost = refresh.read_again(set(territories.values()), on_refresh)
     addresses_loaded.send(ImportReport)
     return report
+
+
+def _count_streets() -> dict[int, int]:
+    return dict(Street.objects.order_by().values_list("territory").annotate(Count("pk")))
+
+
+def _refuse_large_loss(before: dict[int, int]) -> None:
+    """A file that was cut between two rows looks complete."""
+    after = _count_streets() if before else {}
+    for pk, count in before.items():
+        if count >= MIN_GUARDED_STREETS and after.get(pk, 0) * 2 < count:
+            raise LostStreetsError(Territory.objects.get(pk=pk).name, count, after.get(pk, 0))
 
 
 def _read_file(path: Path, content: ParsedAddresses, on_progress: ProgressCallback) -> None:

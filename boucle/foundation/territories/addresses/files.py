@@ -107,19 +107,22 @@ def _read_lines(path: Path) -> Iterator[list[str]]:
         with _open_text(path) as file:
             names, separator = _find_header(file, path)
             yield names
-            yield from _read_bounded(file, separator, unpacking.compute_limit(path.stat().st_size))
+            yield from _read_bounded(file, separator, unpacking.compute_limit(path.stat().st_size), len(names))
     except (FileNotFoundError, IsADirectoryError):
         raise AddressFileError(path, "missing") from None
     except DAMAGED_FILE_ERRORS:
         raise AddressFileError(path, "damaged") from None
 
 
-def _read_bounded(file: IO[str], separator: str, limit: int) -> Iterator[list[str]]:
+def _read_bounded(file: IO[str], separator: str, limit: int, width: int) -> Iterator[list[str]]:
+    """A last row that lacks both its last cells and its line break was cut, like an interrupted download."""
     length = 0  # of the current row, which quotes may spread over several lines
+    is_line_ended = True
 
     def iter_lines() -> Iterator[str]:
-        nonlocal length
+        nonlocal length, is_line_ended
         while line := file.readline(MAX_ROW_LENGTH):
+            is_line_ended = line[-1] in "\r\n"
             length += len(line)
             if length >= MAX_ROW_LENGTH or length > limit:
                 raise IsolationError("limit")
@@ -128,6 +131,8 @@ def _read_bounded(file: IO[str], separator: str, limit: int) -> Iterator[list[st
     for row in csv.reader(iter_lines(), delimiter=separator, skipinitialspace=True):
         limit -= max(length, MIN_ROW_LENGTH)
         length = 0
+        if not is_line_ended and 1 < len(row) < width:
+            raise EOFError
         yield row
 
 

@@ -197,6 +197,25 @@ def test_a_file_that_ends_too_early_changes_nothing(db: None, tmp_path: Path) ->
     assert not Street.objects.exists()
 
 
+def test_a_plain_file_that_was_cut_changes_nothing(db: None, tmp_path: Path) -> None:
+    territories.load()
+    rows = [("1", "", f"Rue {name}ron", "69100", "69266", "Villeurbanne", 45.77, 4.88) for name in "ABCDEFGHIJKL"]
+    path = addresses.ban_file(tmp_path / "adresses-69.csv", rows)
+    run(path)
+    lines = path.read_text().splitlines(keepends=True)
+    path.write_text("".join(lines).rstrip())
+    assert run(path) == ["Loaded: addresses 12, streets 12, communes 1."]
+    for cut, message in (
+        ("".join(lines)[: -len(lines[-1]) // 2], "incomplete"),
+        ("".join(lines[:4]), "12 streets to 3"),
+    ):
+        path.write_text(cut)
+        with pytest.raises(CommandError, match=message):
+            run(path)
+        assert Street.objects.count() == 12
+    assert run(path, "--force") == ["Loaded: addresses 3, streets 3, communes 1."]
+
+
 def test_the_file_of_another_place_is_rejected_with_a_message(db: None, tmp_path: Path) -> None:
     territories.load()
     rows = [("1", "", "Rue du Lac", "1201", "6621", "Genève", 46.2, 6.1)]

@@ -23,14 +23,20 @@ class Command(BaseCommand):
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="VERB")
         load = verbs.add_parser("load", help="load files of the Base Adresse Nationale (France) or of BeSt (Belgium)")
         load.add_argument("files", nargs="+", type=Path, metavar="FILE")
+        load.add_argument("--force", action="store_true", help="load even if a commune loses most of its streets")
 
     def handle(self, *args: Any, **options: Any) -> None:
         try:
             report = addresses_actions.load_addresses(
-                paths=options["files"], on_progress=self.print_progress, on_refresh=progress.print_to(self.stdout)
+                paths=options["files"],
+                on_progress=self.print_progress,
+                on_refresh=progress.print_to(self.stdout),
+                may_lose_streets=options["force"],
             )
         except IsolationError as error:
             raise CommandError(_(error.message)) from None
+        except addresses_actions.LostStreetsError as error:
+            raise CommandError(str(error)) from None
         except files.AddressFileError as error:
             raise CommandError(_format_file_error(error)) from None
         except addresses_actions.NoKnownCommuneError as error:

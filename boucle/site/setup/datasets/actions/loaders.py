@@ -74,6 +74,8 @@ def explain_errors(dataset: Dataset, *, is_download: bool) -> Iterator[None]:
         raise
     except (addresses_actions.NoKnownCommuneError, loader.OutsideTerritoryError) as error:
         raise NothingFoundError from error
+    except addresses_actions.LostStreetsError as error:
+        raise NotAllowedError(str(error)) from error
     except FORMAT_ERRORS as error:
         raise NotAllowedError(_describe_error(error, dataset, is_download=is_download)) from error
 
