@@ -26,9 +26,9 @@ HEADLINE = [
 NAMES = (
     "actors addresses after_alert bad_week busy communes connections coordinators datasette domino_page dominos "
     "dominos_cases equal_shares evacuation export failover group grouping imports layers lists loop matching moving "
-    "ogc opinions overview pages personal_data plan_import printing propose public_data reading recall related report "
-    "room signals long_texts backups recovery slow_network sms standby start static_copy streets town uploads votes "
-    "workshop zones"
+    "ogc opinions order_sms overview pages personal_data plan_import printing propose public_data reading recall "
+    "related report room signals long_texts backups recovery slow_network sms standby start static_copy streets town "
+    "uploads votes workshop zones"
 ).split()
 OUTCOMES = {0: "Met", figures.MISSED_STATUS: "Missed a target"}
 

@@ -60,7 +60,7 @@ def seed_subscribers(crew: Any, count: int) -> None:
 
 
 @contextmanager
-def _run_worker() -> Iterator["subprocess.Popen[bytes]"]:
+def run_worker() -> Iterator["subprocess.Popen[bytes]"]:
     with subprocess.Popen([Path(sys.executable).with_name("boucle"), "work"], stdout=subprocess.DEVNULL) as process:
         try:
             yield process
@@ -102,7 +102,7 @@ def _measure_alert(crew: Any, gateway: Any, count: int) -> None:
     from boucle.foundation.sms.actions import enqueue
     from boucle.foundation.sms.enums import Priority
 
-    with _run_worker() as worker:
+    with run_worker() as worker:
         wait_until_idle(worker.pid)
         before, started = _read_mib(worker.pid, "VmRSS"), time.monotonic()
         alert = publish_alert(crew)
@@ -131,9 +131,9 @@ def _measure_killed_worker(crew: Any, gateway: Any) -> None:
     time.sleep(1)  # requests of the previous worker
     gateway.sent.clear()
     publish_alert(crew)
-    with _run_worker():
+    with run_worker():
         wait_for(lambda: len(gateway.sent) > 20)
-    with _run_worker():
+    with run_worker():
         wait_for(lambda: not queries.select_queued().exists())
     numbers = [number for number, _text in gateway.sent]
     skipped = len(kept - set(numbers))
@@ -145,7 +145,7 @@ def _measure_default_rate(crew: Any, gateway: Any) -> None:
     from boucle.foundation.sms.backends.base import Backend
 
     kept = _keep_subscribers(TOWN_SIZE)
-    with _run_worker() as worker:
+    with run_worker() as worker:
         wait_until_idle(worker.pid)
         started = time.monotonic()
         publish_alert(crew)

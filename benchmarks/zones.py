@@ -70,8 +70,8 @@ def measure_address_check(room: Any, houses: list[House]) -> None:
     from django.test import Client
 
     from boucle.during.crisis.enums import ZoneKind
+    from boucle.during.crisis.geometry import shapes
     from boucle.during.crisis.maps import actions
-    from boucle.during.crisis.maps.engine import shapes
 
     user = room.situation.activated_by
     named = [house[1] for house in houses[: ORDERED_STREETS * HOUSES : HOUSES]]

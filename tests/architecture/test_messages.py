@@ -8,10 +8,11 @@ ROOT = Path(__file__).resolve().parents[2] / "boucle"
 QUEUES = ("foundation/messages/", "foundation/sms/")
 EXCEPTIONS = {
     "during/crisis/alerts/subscribers/actions/dispatch.py": "mass alerts",
+    "during/crisis/alerts/subscribers/actions/instruct.py": "mass alerts that carry an order",
     "during/crisis/alerts/subscribers/actions/subscriptions.py": "sign-up codes",
     "together/workshops/steps/actions/workshop.py": "a link to sign in, which is purged like a sign-in code",
 }
-ENQUEUES = re.compile(r"\benqueue_(email|prerendered|sms|many)\b|\bOutgoing(Email|Sms)\.objects\.\w*create\(")
+ENQUEUES = re.compile(r"\benqueue_(email|prerendered|sms|many|each)\b|\bOutgoing(Email|Sms)\.objects\.\w*create\(")
 
 
 def test_only_the_notifier_mass_alerts_and_codes_queue_messages() -> None:

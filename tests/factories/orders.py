@@ -5,7 +5,7 @@ from urllib.parse import urlsplit
 from django.urls import resolve, reverse
 
 from boucle.during.crisis.models import PublicAlert
-from tests.html_forms import submit
+from tests.html_forms import list_forms, submit
 
 
 def _find_alert(response):
@@ -21,8 +21,21 @@ def draft_order(client, room, *, zone=None, route="give_order", **fields):
     )
     defaults = {} if zone else {"event": "fire", "to": "streets"}
     answers = {name: fields.pop(name) for name in list(fields) if name.startswith("street_")}
-    page = submit(client, client.get(url), **defaults | fields)
-    return _find_alert(submit(client, page, **answers) if answers else page)
+    return _find_alert(submit_area(client, client.get(url), answers=answers, **defaults | fields))
+
+
+def submit_area(client, page, /, *, answers=None, **fields):
+    """Send the form of an alert or an order. Pasted `streets` come back as rows, which are confirmed."""
+    page = submit(client, _find_alert_form(page), **fields)
+    has_rows_to_confirm = page.status_code == 422 and "reprises de votre liste" in page.text
+    if not (answers or has_rows_to_confirm):
+        return page
+    return submit(client, _find_alert_form(page), **answers or {})
+
+
+def _find_alert_form(page):
+    [form] = [each for each in list_forms(page) if each.node.get("id") == "alert-form"]
+    return form
 
 
 def approve(client, draft):

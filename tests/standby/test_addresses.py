@@ -11,7 +11,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import AlertSubscriber, Room
-from boucle.during.crisis.orders.actions import roll
+from boucle.during.crisis.orders.actions import releases
 from boucle.during.crisis.people.actions import new_cases, placing
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.addresses import reader, refresh
@@ -101,6 +101,6 @@ def test_a_household_added_on_the_laptop_comes_under_the_site_s_order_unless_a_m
     reconcile.reconcile(merge)
     case = Case.objects.get(key="staff:1")
     assert case.is_evacuating
-    roll.remove_from_zone(case=case, user=User.objects.get(name="Mayor"))
+    releases.remove_from_zone(case=case, user=User.objects.get(name="Mayor"))
     reconcile.reconcile(merge)
     assert not Case.objects.get(key="staff:1").is_evacuating

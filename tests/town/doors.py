@@ -10,40 +10,43 @@ from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.people.actions import mentions
 from boucle.foundation.sms.models import OutgoingSms
 from tests.factories import address_towns, addresses, spellings
+from tests.factories.orders import submit_area
 from tests.html_forms import submit
 from tests.town import checks, staff, world
-from tests.town.ledger import BELGIAN_STREETS, FRENCH_STREETS, NUMBERS, Ledger, Order, Resident
+from tests.town.ledger import BELGIAN_STREETS, FRENCH_STREETS, KINDS, NUMBERS, Ledger, Order, Resident
 
 NAMES = "Collard Bouzid Thonnard Lambotte Renkin Dethier Monfort Servais Closset Pirard Hansenne Gilson Wuidar".split()
 
 
-def build_ledger(front, seed: int, country: str) -> Ledger:
+def build_ledger(front, seed: int, country: str, *, has_base: bool = True) -> Ledger:
     """Each street has three households, two of them in one house. The last household lives at a "bis"."""
     is_belgian = country == "BE"
     town = world.build_belgian_town(front, seed) if is_belgian else world.build_town(front, seed)
     commune = town.communes[0]
     postal_code, prefix = ("4870", "+324700001") if is_belgian else ("30250", "+336399801")
     streets = tuple(town.rng.sample(BELGIAN_STREETS if is_belgian else FRENCH_STREETS, 4))
-    load = address_towns.load_belgian if is_belgian else addresses.load
     houses = [spellings.House(n, "", street, postal_code, commune.name) for street in streets for n in NUMBERS]
     bis = spellings.House(3, "A" if is_belgian else "bis", streets[0], postal_code, commune.name)
-    load(
-        (
-            str(house.number),
-            house.suffix,
-            house.street,
-            postal_code,
-            each.code,
-            each.name,
-            *_place(house, streets, each),
-        )
-        for each in town.communes
-        for house in [*houses, bis]
-    )
     homes = [house for house in houses for number in (3, 8, 8) if house.number == number]
     residents = [Resident(NAMES[at], f"{prefix}{at:02}", house) for at, house in enumerate([*homes, bis])]
+    ledger = Ledger(town, streets, residents, [*houses, bis])
+    if has_base:
+        load_base(ledger)
     staff.start_crisis(town, commune)
-    return Ledger(town, streets, residents, [*houses, bis], town.crises[commune])
+    ledger.crisis = town.crises[commune]
+    return ledger
+
+
+def load_base(ledger: Ledger) -> None:
+    ledger.town.note("The address base is loaded.")
+    load = address_towns.load_belgian if ledger.commune.country == "BE" else addresses.load
+    load(
+        (str(house.number), house.suffix, house.street, house.postal_code, each.code, each.name, *point)
+        for each in ledger.town.communes
+        for house in ledger.houses
+        for point in [_place(house, ledger.streets, each)]
+    )
+    ledger.has_base = True
 
 
 def _place(house: spellings.House, streets: tuple[str, ...], commune) -> tuple[float, float]:
@@ -121,12 +124,12 @@ def link_fragile_relative(ledger: Ledger, resident: Resident) -> None:
     resident.is_fragile = True
 
 
-def give(ledger: Ledger, *lines: tuple[str, str]) -> Order:
-    order = Order(list(lines))
-    ledger.town.note(f"Staff evacuate “{order.text}”.")
+def give(ledger: Ledger, *lines: tuple[str, str], instruction: str = "leave") -> Order:
+    order = Order(list(lines), instruction)
+    ledger.town.note(f"Staff order “{order.text}” to {instruction}.")
     form = ledger.secretary.get(_url(ledger, "give_order"))
-    fields = {"kind": "evacuated", "event": "flood", "to": "streets", "streets": order.text}
-    _approve(ledger, order, submit(ledger.secretary, form, **fields))
+    fields = {"kind": KINDS[instruction], "event": "flood", "to": "streets", "streets": order.text}
+    _approve(ledger, order, submit_area(ledger.secretary, form, **fields))
     ledger.orders.append(order)
     return order
 
@@ -135,7 +138,7 @@ def widen(ledger: Ledger, order: Order, line: tuple[str, str]) -> None:
     order.lines.append(line)
     ledger.town.note(f"Staff widen an order to “{order.text}”.")
     form = ledger.secretary.get(_url(ledger, "change_order", order.zone_id))
-    _approve(ledger, order, submit(ledger.secretary, form, streets=order.text))
+    _approve(ledger, order, submit_area(ledger.secretary, form, streets=" ".join(line).strip()))
 
 
 def end(ledger: Ledger, order: Order) -> None:
@@ -144,6 +147,7 @@ def end(ledger: Ledger, order: Order) -> None:
     ticked = {"streets": True} if 'name="streets"' in form.text else {}
     _approve(ledger, order, submit(ledger.secretary, form, "Vérifier avant l’envoi", **ticked))
     ledger.orders.remove(order)
+    ledger.ended.append(order)
 
 
 def _approve(ledger: Ledger, order: Order, page) -> None:

@@ -11,6 +11,7 @@ BELGIAN_STREETS = ("Rue de la Fenderie", "Grand'Rue", "Chaussée de Verviers", "
 NUMBERS = range(1, 9)
 PARTS = {"": NUMBERS, "côté pair": (2, 4, 6, 8), "côté impair": (1, 3, 5, 7), "du 1 au 4": (1, 2, 3, 4)}
 PARTS["jusqu'au pont"] = NUMBERS
+KINDS = {"leave": "evacuated", "stay": "confined", "ready": "ready"}  # gravest first
 LANDMARKS = ("la ferme après le pont", "derrière l'église")
 STATES = ("À secourir", "À transporter", "Sans nouvelles", "Reste sur place", "Victime", "En sécurité")
 RESCUE, TRANSPORT, NO_NEWS, STAYS, CASUALTY, SAFE = STATES
@@ -42,6 +43,7 @@ class Resident:
 @dataclass
 class Order:
     lines: list[tuple[str, str]]  # a street, and a key of `PARTS`
+    instruction: str = "leave"
     zone_id: int = 0
     alert_ids: list[int] = field(default_factory=list)
 
@@ -61,6 +63,8 @@ class Ledger:
     houses: list[spellings.House]  # the commune's address base
     crisis: Situation | None = None
     orders: list[Order] = field(default_factory=list)  # in force
+    ended: list[Order] = field(default_factory=list)
+    has_base: bool = False
 
     @property
     def commune(self):
@@ -72,6 +76,11 @@ class Ledger:
 
     def list_orders(self, resident: Resident) -> list[Order]:
         return [each for each in self.orders if each.holds(resident.house)]
+
+    def get_instruction(self, resident: Resident) -> str:
+        """Return what they must do, or nothing."""
+        holding = {each.instruction for each in self.list_orders(resident)}
+        return next((each for each in KINDS if each in holding), "")
 
     def count_states(self) -> dict[str, str]:
         """A household that never said how many they are counts as at least one."""

@@ -8,6 +8,7 @@ from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
+from tests.factories.orders import submit_area
 from tests.html_forms import submit
 from tests.town import checks
 from tests.town.night import Night, get_street
@@ -71,7 +72,7 @@ def give(night: Night, crisis: Situation, kind: str = "") -> None:
     fields = {"kind": kind, "event": "flood", "to": "streets", "streets": street}
     if crisis.territory != commune:
         fields["communes"] = commune.code
-    page = submit(secretary, secretary.get(reverse("crisis:give_order", args=[crisis.pk])), **fields)
+    page = submit_area(secretary, secretary.get(reverse("crisis:give_order", args=[crisis.pk])), **fields)
     order = Order(crisis, commune, kind, [], _approve(night, crisis, page).zone_id)
     _add_street(night, order, street)
     night.orders.append(order)
@@ -88,7 +89,7 @@ def widen(night: Night, crisis: Situation) -> None:
     night.town.note(f"{crisis} adds the {street} to its order for {order.streets}.")
     secretary = night.get_secretary(crisis)
     form = secretary.get(reverse("crisis:change_order", args=[crisis.pk, order.zone_id]))
-    _approve(night, crisis, submit(secretary, form, streets="\n".join([*order.streets, street])))
+    _approve(night, crisis, submit_area(secretary, form, streets=street))
     _add_street(night, order, street)
 
 

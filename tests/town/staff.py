@@ -13,6 +13,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
+from tests.factories.orders import submit_area
 from tests.html_forms import submit
 from tests.town import checks
 from tests.town.world import Town
@@ -45,7 +46,7 @@ def send_alert(town: Town, place: Territory, query: str = "", **answers) -> Publ
     town.note(f"{place} sends an alert {query}: {answers}.")
     secretary, mayor = town.secretaries[place], town.mayors[place]
     form = secretary.get(f"/room/{town.crises[place].pk}/alerts/new/{query}")
-    draft = submit(secretary, form, "Vérifier avant l’envoi", **answers)
+    draft = submit_area(secretary, form, **answers)
     assert draft.status_code == 200, checks.read_text(draft)
     submit(mayor, mayor.get(draft.path), approve="")
     return PublicAlert.objects.exclude(sent_at=None).get(pk=draft.path.split("/")[-2])

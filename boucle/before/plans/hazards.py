@@ -57,6 +57,9 @@ ADVICE = {
     ),
     "industry": Advice("factory", SHELTER_IN_PLACE),
     "transport": Advice("truck", SHELTER_IN_PLACE),
+    "smoke": Advice("cloud-fog", SHELTER_IN_PLACE),
+    "gas": Advice("flame", (_("Move away from the area."), _("Light no flame, and do not turn back."))),
+    "tsunami": Advice("waves-arrow-up", (_("Walk to high ground."), _("Do not turn back."))),
     "nuclear": Advice("radiation", SHELTER_IN_PLACE),
     "dam": Advice("dam", (_("Walk to high ground."), _("Do not turn back."), _("Leave your children at school."))),
     "drought": Advice(

@@ -40,6 +40,8 @@ def seed_evacuation(room: Room, mayor: User) -> None:
             report=reports.Report(source=StatusSource.CALL, status=CaseStatus.WARNED, user=mayor),
             form_key=ids.uuid7(),
         )
+    with clock.freeze(now - timedelta(minutes=content["ago"] - 1)):
+        alerts.publish_alert(room, content["warning"], proposal=Proposal(ZoneKind.READY.value, proposal.shelter_id))
     for ago, number, status in content["doors"]:
         with clock.freeze(now - timedelta(minutes=ago)):
             report = reports.Report(source=StatusSource.DOOR, status=status, is_unanswered=not status, team=team)

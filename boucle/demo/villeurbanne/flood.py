@@ -11,9 +11,9 @@ from boucle.demo.villeurbanne import alerts, context, evacuation, listings, mutu
 from boucle.demo.villeurbanne.context import load_data, minutes_ago
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.enums import Origin, ZoneKind
+from boucle.during.crisis.geometry import shapes
 from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.maps.drafts import ZoneDraft
-from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.people.actions import mentions
 from boucle.during.crisis.people.actions.intake import take_answers

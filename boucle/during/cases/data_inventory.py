@@ -53,4 +53,4 @@ declare(
     ),
     Purge("health notes of victims", erasure.purge_health_notes),
 )
-declare_impersonal("cases", Case="distinct_ids lent", StatusUpdate="team counts")
+declare_impersonal("cases", Case="distinct_ids lent outside_of", StatusUpdate="team counts")

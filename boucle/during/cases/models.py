@@ -27,7 +27,7 @@ COMPUTED = (
 ).split()
 # What `tally` groups by, then what else it reads. With this index, it neither sorts nor loads rows.
 GROUPED = "kind status instruction is_displaced source is_at_least is_uncompared headcount evacuated counts".split()
-AGGREGATED = ("merged_into", "expires_at", "similar_to", "status_at", "zone")
+AGGREGATED = ("merged_into", "expires_at", "similar_to", "status_at", "zone", "is_unlocated")
 DOOR_FIELDS = ("street", "number", "door")
 RARE_LINKS = ("contact", "similar_to", "merged_into", "split_from", "continued_as", "taken_by")
 RARE: dict[str, Any] = {"null": True, "blank": True, "db_index": False}  # see the partial indexes
@@ -63,6 +63,8 @@ class Case(Addressed):
     zone = models.ForeignKey("watch.Zone", models.SET_NULL, null=True, blank=True, related_name="cases")
     instruction = models.CharField(max_length=6, choices=Instruction.choices, blank=True)
     is_unlocated = models.BooleanField(default=False)  # the address may be outside the zone
+    # Set once a member has said that it lives outside: the keys of the orders of that time.
+    outside_of = models.JSONField(null=True, blank=True)
     since = models.DateTimeField(null=True, blank=True)  # the last order or round: earlier good news does not count
     is_uncompared = models.BooleanField(default=False)  # the worker has still to find its order and its lookalikes
     similar_to = models.ForeignKey("self", models.SET_NULL, related_name="+", **RARE)  # to confirm

@@ -49,6 +49,8 @@ IS_AWAY = IS_NAMED & Q(instruction__in=LIFTED, is_displaced=False) & (~IS_STILL_
 # An evacuee's own "I am safe" does not say where they are.
 IS_HOME = Q(current=CaseStatus.WELL) & ~Q(source__in=engine.SELF_DECLARED, evacuated__gt=0)
 IS_NOT_HOME = IS_AWAY & ~IS_HOME & ~Q(current__in=engine.CASUALTIES)
+# An order may hold their address, and nothing else is known of them. They are addresses to check, and in no figure.
+IS_UNSURE = Q(is_unlocated=True, status=CaseStatus.TO_WARN, status_at=None)
 IS_TO_NOTIFY = Q(is_to_notify=True) & ~IN_EMERGENCY
 
 
@@ -179,7 +181,7 @@ def select_people(situation: Situation) -> QuerySet[Case]:
     """Select the cases that the six states count: all but the doors of which nothing grave is known."""
     # A union, so that the index skips the doors, which are many.
     listed = Case.objects.filter(match_listed(situation)).order_by().values("pk")
-    counted = listed.filter(IS_NAMED).union(listed.filter(IS_ADDRESS, status__in=engine.GRAVITY), all=True)
+    counted = listed.filter(IS_NAMED, ~IS_UNSURE).union(listed.filter(IS_ADDRESS, status__in=engine.GRAVITY), all=True)
     return with_current(Case.objects.filter(pk__in=counted, merged_into=None), situation).exclude(IS_RELEASED)
 
 
@@ -195,10 +197,9 @@ def select_unplaced(situation: Situation) -> QuerySet[Case]:
     """Select those whom a team may have to find, and whose door or zone is not sure."""
     is_unsure = Q(address_parts__precision=Precision.STREET.value) | Q(is_unlocated=True)
     has_no_address = Q(address="", lat=None, is_unlocated=True)
-    sought = select_cases(situation).filter(IS_NAMED, IN_EMERGENCY | Q(instruction__in=MUST_BE_FOUND))
-    return sought.filter(
-        stored.match_doubtful() | (is_unsure & ~Q(address="") & ~stored.match_settled()) | has_no_address
-    )
+    sought = select_cases(situation).filter(IS_NAMED, IN_EMERGENCY | Q(instruction__in=MUST_BE_FOUND) | IS_UNSURE)
+    is_unsettled = is_unsure & ~Q(address="") & ~stored.match_settled()
+    return sought.filter(stored.match_doubtful() | is_unsettled | has_no_address | IS_UNSURE)
 
 
 def select_unchecked_doors(situation: Situation) -> QuerySet[Case]:
@@ -211,7 +212,9 @@ def rank(cases: QuerySet[Case]) -> QuerySet[Case]:
     by_status = Switch(*(When(current=status, then=at) for at, status in enumerate(CaseStatus.values)))
     is_plain_address = Switch(When(IS_ADDRESS & ~Q(status__in=engine.GRAVE), then=1), default=0)
     is_elsewhere = Switch(When(instruction__in=MUST_BE_FOUND, then=0), default=1)
-    return cases.order_by(is_plain_address, by_status, is_elsewhere, "-is_fragile", "street", "number", "id")
+    return cases.order_by(
+        is_plain_address, by_status, is_elsewhere, "is_unlocated", "-is_fragile", "street", "number", "id"
+    )
 
 
 def rank_by_state(cases: QuerySet[Case]) -> QuerySet[Case]:

@@ -19,6 +19,7 @@ from boucle.during.cases.queries import (
     IS_NOT_HOME,
     IS_REGISTERED,
     IS_RELEASED,
+    IS_UNSURE,
     is_open,
     is_released,
     match_listed,
@@ -47,6 +48,7 @@ class Tally:
     in_doubt: int = 0  # said to be safe, but perhaps counted already: they count as without news
     oldest_at: datetime | None = None  # of the good news that still counts, apart from shelters' registers
     uncompared: int = 0  # rows that wait for the worker
+    unsure: int = 0  # addresses to check: an order may hold them, and their people are in no other figure
     uncounted: set[str] = field(default_factory=set)  # the statuses that have a household of unknown size
     shared: int = 0  # people whom another open crisis counts too
     uncompared_people: Counter[str] = field(default_factory=Counter)  # by status
@@ -74,7 +76,7 @@ class Tally:
 
     @property
     def has_list(self) -> bool:
-        return bool(self.rows["named"] or self.addresses)
+        return bool(self.rows["named"] or self.addresses or self.unsure)
 
     @property
     def repeated(self) -> int:
@@ -127,7 +129,7 @@ def _count_shared(situation: Situation, conditions: tuple[Q, ...]) -> int:
     others = Listing.objects.filter(case=OuterRef("pk"), situation__closed_at=None).exclude(situation=situation)
     is_shared = Q(Exists(others))
     counts = Case.objects.filter(*conditions, listings__situation=situation).aggregate(
-        named=Sum("headcount", filter=IS_NAMED & Q(merged_into=None) & is_shared, default=0),
+        named=Sum("headcount", filter=IS_NAMED & ~IS_UNSURE & Q(merged_into=None) & is_shared, default=0),
         doors=Count("pk", filter=IS_ADDRESS & Q(status__in=engine.GRAVITY) & ~IS_RELEASED & is_shared),
     )
     return int(counts["named"] + counts["doors"])
@@ -202,8 +204,9 @@ def _group_people(rows: QuerySet[Case], is_evacuated: Q, *keys: str) -> QuerySet
     named = rows.filter(IS_NAMED, merged_into=None).order_by()
     groups: QuerySet[Any, Any] = named.values(*keys, *GROUPED).annotate(
         rows=Count("*"),
+        unsure=Count("pk", filter=IS_UNSURE),
         expired=Count("pk", filter=IS_EXPIRED),
-        not_home=Count("pk", filter=IS_NOT_HOME),
+        not_home=Count("pk", filter=IS_NOT_HOME & ~IS_UNSURE),
         similar=Count("similar_to"),
         gone=Sum("evacuated", filter=is_evacuated, default=0),
         oldest_at=Min("status_at", filter=~IS_EXPIRED),
@@ -212,7 +215,8 @@ def _group_people(rows: QuerySet[Case], is_evacuated: Q, *keys: str) -> QuerySet
 
 
 def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
-    rows = group["rows"]
+    rows = group["rows"] - group["unsure"]
+    tally.unsure += group["unsure"]
     tally.rows["named"] += rows
     tally.rows["similar"] += group["similar"]
     tally.rows["displaced"] += rows * group["is_displaced"]
@@ -258,7 +262,7 @@ def _match_evacuated_by(situation: Situation) -> Q:
 
 
 def _list_doubtful(rows: QuerySet[Case]) -> list[Any]:
-    cases = rows.filter(IS_NAMED, merged_into=None).order_by()
+    cases = rows.filter(IS_NAMED, ~IS_UNSURE, merged_into=None).order_by()
     # From the small index of questions, whatever their crisis, so that the list itself is not scanned.
     questions = Case.objects.filter(similar_to__isnull=False).order_by()
     involved = questions.values("pk").union(questions.values("similar_to"), all=True)

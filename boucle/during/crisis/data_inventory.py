@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.before.town.data_inventory import PLANS
 from boucle.during.cases.data_inventory import PEOPLE
 from boucle.during.cases.rules import UNRESOLVED_RETENTION
-from boucle.during.crisis.alerts.subscribers.actions import subscriptions
+from boucle.during.crisis.alerts.subscribers.actions import instruct, subscriptions
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.workspace.actions import erasure
 from boucle.foundation.core import clock
@@ -148,6 +148,7 @@ declare(
         address="address",
         erase=subscriptions.unsubscribe,
     ),
+    Purge("last instructions", instruct.purge),
     Purge("unconfirmed subscribers", subscriptions.purge_unconfirmed),
 )
 declare_impersonal(
@@ -173,6 +174,7 @@ declare_impersonal(
     PublicAlert="category event responses texts circle centre polygon streets stretches exclusions"
     " override_reason proposal",
     AlertSubscriber="language",
+    LastInstruction="digest answer",
     Zone="title streets stretches geometry hazard",
     Team="streets link_key",
     CaseAccess="team case_ids",

@@ -85,10 +85,11 @@ class ZoneKind(models.TextChoices):
     FLOOD = "flood", _("flooded zone")
     EVACUATED = "evacuated", _("evacuated zone")
     CONFINED = "confined", _("shelter-in-place zone")
+    READY = "ready", _("zone ready to evacuate")
     OUTAGE = "outage", _("service down")
 
 
-ORDER_KINDS = (ZoneKind.EVACUATED, ZoneKind.CONFINED)  # the zones that are orders to residents, gravest first
+ORDER_KINDS = (ZoneKind.EVACUATED, ZoneKind.CONFINED, ZoneKind.READY)  # the orders to residents, gravest first
 
 
 class DecreeKind(models.TextChoices):

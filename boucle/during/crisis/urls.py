@@ -178,6 +178,7 @@ patterns = [  # staff routes
     path("room/<int:number>/map/order/", orders_views.give_order, name="give_order"),
     path("room/<int:number>/map/<int:zone_id>/change/", orders_views.change_order, name="change_order"),
     path("room/<int:number>/map/<int:zone_id>/end/", orders_views.end_order, name="end_order"),
+    path("room/<int:number>/map/<int:zone_id>/evacuate/", orders_views.evacuate_now, name="evacuate_now"),
     path("room/<int:number>/orders/", decrees.decree_list, name="orders"),
     path("room/<int:number>/orders/new/", decrees.create_decree, name="write_order"),
     path("room/<int:number>/orders/<int:pk>/", decrees.decree_detail, name="order"),

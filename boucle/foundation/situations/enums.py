@@ -22,12 +22,13 @@ class Phase(models.TextChoices):
 
 
 class Hazard(models.TextChoices):
-    """The hazard that a plan section or library article is about. A blank value means every hazard."""
+    """The one list of hazards: those of risks, plans, articles, crises and orders. Blank means any."""
 
     SHEDDING = "shedding", _("load shedding, power cut")
     FLOOD = "flood", _("flood")
     STORM = "storm", _("storm")
     COAST = "coast", _("coastal flooding")
+    TSUNAMI = "tsunami", _("tsunami")
     CYCLONE = "cyclone", _("tropical cyclone")
     SNOW = "snow", _("snow and ice")
     HEAT = "heat", _("heat wave")
@@ -45,6 +46,8 @@ class Hazard(models.TextChoices):
     MUNITIONS = "munitions", _("unexploded munitions")
     INDUSTRY = "industry", _("industrial accident")
     TRANSPORT = "transport", _("transport of dangerous goods")
+    GAS = "gas", _("gas leak")
+    SMOKE = "smoke", _("dangerous smoke")
     NUCLEAR = "nuclear", _("nuclear accident")
     DAM = "dam", _("dam failure")
     HEALTH = "health", _("health crisis")

@@ -8,7 +8,7 @@ from django.db import models
 from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.situations.enums import INSTRUCTION_LANGUAGES, PUBLIC_NATURES, Nature, Phase
+from boucle.foundation.situations.enums import INSTRUCTION_LANGUAGES, PUBLIC_NATURES, Hazard, Nature, Phase
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
@@ -68,6 +68,7 @@ class Situation(models.Model):
     slug = models.SlugField(max_length=60)
     name = models.CharField(max_length=120)
     nature = models.CharField(max_length=8, choices=Nature.choices)
+    hazard = models.CharField(max_length=10, choices=Hazard.choices, blank=True, default="", db_default="")
     phase = models.CharField(max_length=6, choices=Phase.choices, default=Phase.DURING)
     introduction = models.TextField(blank=True)  # Markdown, on the home of the territory
     banner = models.CharField(max_length=200, blank=True)

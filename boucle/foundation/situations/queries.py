@@ -211,6 +211,7 @@ def list_themes_by_slug(slugs: Iterable[str]) -> list[Theme]:
 class SituationFields(TypedDict, total=False):
     name: str
     nature: str
+    hazard: str
     phase: str
     themes: list[Theme]
     introduction: str  # Markdown

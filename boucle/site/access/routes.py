@@ -152,7 +152,7 @@ DECLARED = {
             " import_entries import_messages inform offers party_correct party_place unplaced"
             " party_same party_split party_team pass_on photo round"
             " shelter_settings team_sheet write_alert write_report"
-            " change_order end_order give_order escalated hosted_shelter_offers hosted_shelter_settings"
+            " change_order end_order evacuate_now give_order escalated hosted_shelter_offers hosted_shelter_settings"
         ),
     },
     Access.EXPORT: {
@@ -185,7 +185,8 @@ ON_LAPTOP = {
     "crisis": (
         "acknowledge_entry act_on_signal act_on_zone add_line_files add_party alert_calls begin_report call "
         "change_alert change_order check_address confirm_signal confirm_subscription decide_alert declare deny_signal "
-        "door door_streets doors end_notice end_order escalated field_staff follow follow_line give_order handover "
+        "door door_streets doors end_notice end_order escalated evacuate_now field_staff follow follow_line give_order "
+        "handover "
         "hosted_shelter hosted_shelter_offers hosted_shelter_settings import_entries join join_team line log map "
         "next_call offers party party_claim party_correct party_link party_outside party_place "
         "party_request party_same "

@@ -9,9 +9,9 @@ from django.db.models import Q
 from django.urls import reverse
 
 from boucle.commons.moderation.queries.situation import select_archive
-from boucle.during.crisis.alerts import public_orders
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.enums import CapStatus
+from boucle.during.crisis.instructions.queries import match_recent
 from boucle.during.crisis.models import ExternalAlert, PublicAlert, Shelter, Zone
 from boucle.during.crisis.shelters.queries import list_public_shelters
 from boucle.foundation.core import clock, tiles
@@ -34,7 +34,7 @@ def compute_alerts_fingerprint() -> str:
     now = clock.now()
     is_public = Q(room__situation__nature__in=PUBLIC_NATURES)
     alerts = PublicAlert.objects.filter(is_public, status=CapStatus.ACTUAL, sent_at__isnull=False)
-    orders = Zone.objects.filter(is_public, public_orders.match_recent())
+    orders = Zone.objects.filter(is_public, match_recent())
     warnings = ExternalAlert.objects.filter(is_here=True, is_over=False, expires_at__gt=now)
     state = [
         alerts.count(),

@@ -29,7 +29,9 @@ ADDED_COLUMNS: dict[str, dict[str, Any]] = {
     "watch.Party": {"lent": "", "is_displaced": False}
     | dict.fromkeys(("distinct_ids", "split_from_id", "continued_as_id", "visit_at")),
     "watch.StatusUpdate": {"asks_visit": False, "is_displaced": None},
-    "cases.Case": dict.fromkeys(("is_at_least", "is_size_unknown", "is_uncompared", "is_to_notify"), False),
+    "cases.Case": dict.fromkeys(("is_at_least", "is_size_unknown", "is_uncompared", "is_to_notify"), False)
+    | {"outside_of": None},
+    "situations.Situation": {"hazard": ""},
     "cases.StatusUpdate": {"may_wait": False, "is_notified": None},
     "recovery.File": {"counts_building": False, "sees_step": True, "undo": None},
     "watch.Zone": {"hazard": "", "shelter_id": None},

@@ -160,15 +160,18 @@ POLICIES = {
     "watch.Shelter": Policy({"occupancy": keep_site, "peak": _greatest, "closed_at": _least, "fiche_id": keep_site}),
     "watch.Household": Policy({"left_at": _least, "needs_met_at": _least, "case_id": _least}, is_deletion_final=True),
     "watch.Commitment": Policy({"released_at": _least}),
-    # An order's area is then widened to that of its alerts, from both sides.
-    "watch.Zone": Policy({"ended_at": _least} | _site_wins("title streets stretches geometry"), is_duplicate_same=True),
+    # "evacuated" comes before "ready". An order's area is then widened to that of its alerts, from both sides.
+    "watch.Zone": Policy(
+        {"ended_at": _least, "kind": _least, "created_at": _greatest} | _site_wins("title streets stretches geometry"),
+        is_duplicate_same=True,
+    ),
     # A case's status is computed again from the updates of both sides.
     "cases.Case": Policy(
         dict.fromkeys([*COMPUTED, "similar_to_id", "taken_by_id", "taken_until"], keep_site)
         | {"since": _greatest, "size": _greatest, "instruction": _prefer_leaving, "zone_id": _greatest}
         | {"is_size_unknown": _least, "is_uncompared": _least}
         | _site_wins("situation_id territory_id key merged_into_id distinct_ids lent")
-        | _site_wins("street number door is_unlocated name name_key phones address"),
+        | _site_wins("street number door is_unlocated outside_of name name_key phones address"),
         is_duplicate_same=True,
     ),
     "cases.Listing": Policy({"is_ordered": _greatest}, is_duplicate_same=True),
@@ -179,6 +182,7 @@ POLICIES = {
         {"last_subscriber_id": keep_site, "finished_at": _least, "is_stopped": _greatest},
         is_in_progress=lambda row: row["finished_at"] is None,
     ),
+    "watch.LastInstruction": BOOKKEEPING,
     "watch.AlertPush": OUTBOX,
     "watch.AlertCall": Policy({"due_since": _least, "case_id": _least}),
 }

@@ -57,7 +57,8 @@ def add_places(*, recovery: Recovery, user: User, lines: Sequence[str]) -> None:
     for line in lines:
         stretch = street_lines.LineReader(commune).read(line).stretch
         address = reader.read_address(line, commune)
-        names_a_house = any(each.number for each in (address, *address.candidates)) and not stretch.has_range
+        has_number = any(each.number for each in (address, *address.candidates))
+        names_a_house = stretch.is_building or (has_number and not stretch.has_range)
         if stretch.is_in_base and not names_a_house:
             _add_houses(recovery, Area(commune, (stretch,)).houses)
         else:

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.alerts import display, public_orders, queries
 from boucle.during.crisis.enums import CapMessageType, CapSeverity
+from boucle.during.crisis.instructions.queries import match_recent
 from boucle.during.crisis.models import ExternalAlert, PublicAlert, Zone
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.foundation.core import clock
@@ -163,7 +164,7 @@ def _check_site_content(group: Territory) -> SiteContent:
     alerts = PublicAlert.objects.filter(is_recent, sent_at__isnull=False)
     warnings = ExternalAlert.objects.filter(is_here=True, is_over=False)
     closed = Situation.objects.filter(closed_at__gt=since)
-    return SiteContent(*exist_together([alerts, warnings, closed, Zone.objects.filter(public_orders.match_recent())]))
+    return SiteContent(*exist_together([alerts, warnings, closed, Zone.objects.filter(match_recent())]))
 
 
 @territories_queries.cache_by_revision

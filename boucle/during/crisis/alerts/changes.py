@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.alerts import named_shelters, queries
 from boucle.during.crisis.enums import CapMessageType, Topic, ZoneKind
-from boucle.during.crisis.maps.engine import shapes
+from boucle.during.crisis.geometry import shapes
 from boucle.during.crisis.models import Notice, PublicAlert, Shelter, Zone
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.situations.enums import PUBLIC_NATURES

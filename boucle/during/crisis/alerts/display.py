@@ -1,10 +1,11 @@
 """An alert's texts in each language, for display and for pasting into other alerting systems."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from decimal import Decimal
 from functools import cached_property
+from typing import Any
 
 from django.conf import settings
 from django.urls import reverse
@@ -12,10 +13,12 @@ from django.utils import formats, timezone, translation
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.during.crisis.alerts import changes, named_shelters, queries
-from boucle.during.crisis.alerts.engine import paste_texts, phrases, responses
+from boucle.during.crisis.alerts import changes, named_shelters
+from boucle.during.crisis.alerts.engine import paste_texts, phrases
 from boucle.during.crisis.enums import CapMessageType, CapStatus
-from boucle.during.crisis.maps.engine import areas
+from boucle.during.crisis.geometry import areas
+from boucle.during.crisis.instructions import queries as instructions_queries
+from boucle.during.crisis.instructions import responses
 from boucle.during.crisis.models import PublicAlert, Shelter
 from boucle.during.crisis.shelters.queries import list_real_shelters
 from boucle.foundation.core import clock, formatting, sms
@@ -199,14 +202,14 @@ class LocalizedAlert:
 
     @property
     def is_evacuation(self) -> bool:
-        return queries.is_evacuation(self.alert)
+        return instructions_queries.is_evacuation(self.alert)
 
     @property
     def says_to_stay(self) -> bool:
         if self.alert.type == CapMessageType.CANCEL:
             return False
         says_to_wait = any(map(responses.has_waiting_advice, [self.first.headline, *self.first.steps]))
-        return says_to_wait or responses.SHELTER in queries.list_responses(self.alert)
+        return says_to_wait or responses.SHELTER in instructions_queries.list_responses(self.alert)
 
     @cached_property
     def banner_changes(self) -> list[changes.Change]:
@@ -252,29 +255,26 @@ def _format_lapse(alert: PublicAlert, language: str) -> str:
 
 
 def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
-    place = alert.room.situation.territory
+    return [build_alert_text(alert, text) for text in alert.texts]
+
+
+def build_alert_text(alert: PublicAlert, text: Mapping[str, Any]) -> AlertText:
+    language = text["language"]
     is_over = alert.type == CapMessageType.CANCEL
     is_real = alert.status == CapStatus.ACTUAL
-    address = build_page_url(get_page_territory(alert).slug)
-    end = timezone.localtime(alert.expires_at)
-    today = clock.today()
-    return [
-        AlertText(
-            language=text["language"],
-            event=text["event"],
-            headline=text["headline"],
-            description=text.get("description", ""),
-            steps=_correct_steps(alert, text["steps"], text["language"]) if is_real and not is_over else text["steps"],
-            until="" if is_over else phrases.format_expiry(end, today, text["language"]),
-            speaker=place.name,
-            address=address,
-            exercise="" if is_real else phrases.get_phrase("exercise", text["language"]),
-            untranslated_steps=max(0, len(alert.texts[0]["steps"]) - len(text["steps"]))
-            + text.get("lacks_headline", 0),
-            streets=[*list_places(alert, text["language"]), *_list_exclusions(alert, text["language"])],
-        )
-        for text in alert.texts
-    ]
+    return AlertText(
+        language=language,
+        event=text["event"],
+        headline=text["headline"],
+        description=text.get("description", ""),
+        steps=_correct_steps(alert, text["steps"], language) if is_real and not is_over else text["steps"],
+        until="" if is_over else phrases.format_expiry(timezone.localtime(alert.expires_at), clock.today(), language),
+        speaker=alert.room.situation.territory.name,
+        address=build_page_url(get_page_territory(alert).slug),
+        exercise="" if is_real else phrases.get_phrase("exercise", language),
+        untranslated_steps=max(0, len(alert.texts[0]["steps"]) - len(text["steps"])) + text.get("lacks_headline", 0),
+        streets=[*list_places(alert, language), *_list_exclusions(alert, language)],
+    )
 
 
 def list_places(alert: PublicAlert, language: str) -> list[str]:

@@ -4,8 +4,9 @@ from typing import Any, TypedDict
 
 from boucle.during.crisis.alerts import display, queries
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps import areas as maps_areas
-from boucle.during.crisis.maps.engine import shapes
+from boucle.during.crisis.geometry import shapes
+from boucle.during.crisis.instructions import areas as zone_areas
+from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.models import PublicAlert, Room, Zone
 from boucle.during.crisis.queries import is_exercise
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -16,6 +17,7 @@ from boucle.foundation.territories.models import Territory
 class Exclusion(TypedDict):
     """An evacuated area, as `PublicAlert.exclusions` stores it. It has streets, a polygon or a circle."""
 
+    order: str  # its key among the orders
     name: str
     streets: list[str]
     stretches: list[dict[str, Any]]
@@ -33,11 +35,20 @@ def list_evacuated(room: Room, *, follows: PublicAlert | None = None) -> dict[st
     else:
         alerts = queries.list_shown(territory)
         zones = list_public_zones(territory)
-    found = {f"alert-{each.pk}": _describe_alert(each) for each in alerts if queries.is_evacuation(each)}
+    found = {f"alert-{each.pk}": _describe_alert(each) for each in alerts if instructions_queries.is_evacuation(each)}
     found |= {f"zone-{each.pk}": describe_zone(each) for each in zones if not is_announced(each, alerts)}
     if follows is not None:
         found.pop(f"alert-{follows.pk}", None)
     return {key: each for key, each in found.items() if each["streets"] or each["polygon"] or each["circle"]}
+
+
+def list_contradicted(alert: PublicAlert) -> list[Exclusion]:
+    """Return the evacuated areas that an alert to stay in has still to leave out."""
+    if not queries.says_to_stay(alert):
+        return []
+    evacuated = list_evacuated(alert.room, follows=alert.follows)
+    keys = (f"alert-{each.pk}" for each, is_opposite in queries.list_overlapping(alert).items() if is_opposite)
+    return [evacuated[key] for key in keys if key in evacuated]
 
 
 def _get_zone_area(zone: Zone) -> list[int]:
@@ -58,11 +69,11 @@ def list_public_zones(territory: Territory) -> list[Zone]:
 def is_announced(zone: Zone, alerts: list[PublicAlert]) -> bool:
     """Return whether the orders to evacuate among `alerts` name the whole zone."""
     area = describe_zone(zone)
-    orders = [each for each in alerts if queries.is_evacuation(each)]
+    orders = [each for each in alerts if instructions_queries.is_evacuation(each)]
     if area["polygon"]:
         return any(each.polygon == area["polygon"] for each in orders)
     announced = (street for each in orders for street in each.list_stretches())
-    return not maps_areas.list_uncovered(zone.list_stretches(), by=announced)
+    return not zone_areas.list_uncovered(zone.list_stretches(), by=announced)
 
 
 def describe_zone(zone: Zone) -> Exclusion:
@@ -70,6 +81,7 @@ def describe_zone(zone: Zone) -> Exclusion:
     stretches = [] if drawing else zone.list_stretches()
     streets = [each.label for each in stretches]
     return Exclusion(
+        order=instructions_queries.get_key(zone) if zone.uid else "",
         name=", ".join(streets) or zone.title.partition(":")[2].strip() or zone.title,
         streets=streets,
         stretches=[each.serialize() for each in stretches],
@@ -82,6 +94,7 @@ def describe_zone(zone: Zone) -> Exclusion:
 def _describe_alert(alert: PublicAlert) -> Exclusion:
     first = alert.texts[0]
     return Exclusion(
+        order=instructions_queries.get_key(alert.zone) if alert.zone else alert.uid.hex,
         name=", ".join(display.list_places(alert, first["language"])) or first["headline"],
         streets=alert.streets,
         stretches=[each.serialize() for each in alert.list_stretches()],

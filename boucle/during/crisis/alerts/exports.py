@@ -17,7 +17,7 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.opendata.exports import atom
 from boucle.during.crisis.alerts import display, queries
-from boucle.during.crisis.maps.engine import areas
+from boucle.during.crisis.geometry import areas
 from boucle.during.crisis.models import PublicAlert
 from boucle.foundation.core import formatting, restores
 from boucle.foundation.territories import queries as territories_queries

@@ -10,11 +10,12 @@ from django.utils.translation import gettext_lazy
 
 from boucle.during.crisis.alerts import initial_data, queries
 from boucle.during.crisis.alerts.actions.publication import AlertDraft
-from boucle.during.crisis.alerts.engine import phrases, responses
+from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.evacuations import Exclusion
 from boucle.during.crisis.enums import CapCertainty, CapSeverity, CapUrgency
 from boucle.during.crisis.forms import SeenField
-from boucle.during.crisis.maps.engine import areas, shapes
+from boucle.during.crisis.geometry import areas, shapes
+from boucle.during.crisis.instructions import responses
 from boucle.during.crisis.maps.fields import add_hazard_zone_field
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField
@@ -22,7 +23,7 @@ from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import reader
-from boucle.foundation.territories.addresses.fields import StreetsField, StreetsMixin
+from boucle.foundation.territories.addresses.street_rows import StreetRowsMixin, StreetsField
 from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.engine import points
 from boucle.foundation.territories.models import Territory
@@ -52,7 +53,7 @@ class PresetStepsField(forms.MultipleChoiceField):
             super().validate(value)
 
 
-class AlertForm(StreetsMixin, forms.Form):
+class AlertForm(StreetRowsMixin, forms.Form):
     uid = FormKeyField()
     seen = SeenField(required=False)  # the draft's `written_at`
     event = forms.ChoiceField(label=gettext_lazy("Event"))
@@ -111,7 +112,7 @@ class AlertForm(StreetsMixin, forms.Form):
     radius = forms.FloatField(
         label=gettext_lazy("Radius, in kilometres"), min_value=0.1, max_value=MAX_RADIUS_KM, required=False
     )
-    streets = StreetsField()
+    streets = StreetsField(label=gettext_lazy("Or paste a list of streets"), help_text="")
     polygon = LineField(
         label=gettext_lazy("Drawn area"),
         help_text=gettext_lazy("Its corners, as latitude and longitude: 45.771,4.880 45.775,4.884 45.769,4.889"),
@@ -163,12 +164,15 @@ class AlertForm(StreetsMixin, forms.Form):
         }
         offered = {choice: name for choice, name in AREA_FIELDS.items() if name in self.fields}
         self.set_choices("to", [("all", whole), *((choice, labels[choice]) for choice in offered)])
-        given = (choice for choice, name in offered.items() if self[name].value())
+        given = (choice for choice, name in offered.items() if self.has_value(name, self[name].value()))
         self.fields["to"].initial = next(given, "streets" if self.find_unnamed_area() else "all")
         for name in offered.values():
             self.fields[name].is_conditional = True  # type: ignore[attr-defined]  # hides “optional”
         self.set_choices("without", [(key, each["name"]) for key, each in self.evacuated.items()])
         self.fields["without"].initial = self.list_initial_exclusions()
+
+    def has_value(self, name: str, value: Any) -> bool:
+        return bool(value or (name == "streets" and self.filled_rows))
 
     def list_initial_exclusions(self) -> list[str]:
         """Keep an earlier version's choice. A new order to stay inside leaves out those who were told to leave."""
@@ -182,12 +186,15 @@ class AlertForm(StreetsMixin, forms.Form):
 
     def split_presets(self) -> dict[str, list[Any]]:
         """Return the checkboxes of the preset instructions: "usual" for the event or already ticked, and "other"."""
-        usual = {*phrases.list_usual_steps(self["event"].value() or ""), *(self["ready"].value() or ())}
+        usual = {*self.list_usual_steps(), *(self["ready"].value() or ())}
         boxes = list(self["ready"])
         return {
             "usual": [each for each in boxes if each.data["value"] in usual],
             "other": [each for each in boxes if each.data["value"] not in usual],
         }
+
+    def list_usual_steps(self) -> list[str]:
+        return phrases.list_usual_steps(self["event"].value() or "")
 
     def set_choices(self, name: str, choices: Sequence[tuple[str, str]]) -> None:
         field = self.fields[name]
@@ -251,7 +258,7 @@ class AlertForm(StreetsMixin, forms.Form):
             if choice != data["to"]:
                 data[name] = ""
                 self.errors.pop(name, None)
-            elif not data.get(name) and name not in self.errors:
+            elif not self.has_value(name, data.get(name)) and name not in self.errors:
                 self.add_error(name, _("Enter the area to alert."))
         if data["to"] != "circle":
             self.errors.pop("radius", None)
@@ -267,7 +274,8 @@ class AlertForm(StreetsMixin, forms.Form):
             data["polygon"] = shapes.format_alert_polygon(shapes.load_hazard_zone(data["hazard_zone"].geometry))
         typed = data.get("streets") or ""
         data["streets"] = []
-        if sum(map(bool, (data.get("point"), data.get("polygon"), typed))) > 1:
+        has_streets = data.get("to") in ("", None, "streets") and self.has_value("streets", typed)
+        if sum(map(bool, (data.get("point"), data.get("polygon"), has_streets))) > 1:
             self.add_error(
                 "polygon" if data.get("polygon") else "point", _("Choose only one: streets, a circle or a drawn area.")
             )
@@ -277,13 +285,14 @@ class AlertForm(StreetsMixin, forms.Form):
             self.validate_circle(data)
         else:
             data["covered_communes"] = self.resolve_communes(data.get("communes") or ())
-            self.validate_streets(data, typed)
+            if has_streets:
+                self.validate_streets(data, typed)
         if "streets" not in self.errors:
             self.reject_unnamed_area(data)
 
     def validate_streets(self, data: dict[str, Any], typed: str) -> None:
-        data["streets"] = self.read_streets(typed, limits=data["covered_communes"], known=self.list_known_streets())
-        if typed and not data["streets"]:  # it must not go to the whole commune instead
+        data["streets"] = self.read_rows(typed, limits=data["covered_communes"], known=self.list_known_streets())
+        if not data["streets"] and "streets" not in self.errors:  # it must not go to the whole commune instead
             self.add_error("streets", _("Enter the area to alert."))
 
     def list_known_streets(self) -> list[Stretch]:

@@ -12,16 +12,18 @@ from boucle.before.plans.entries.presets import PresetMessage
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Scenario
 from boucle.during.crisis.alerts import queries
-from boucle.during.crisis.alerts.engine import phrases, responses
+from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import CapCertainty, CapMessageType, CapSeverity, CapUrgency, ZoneKind
+from boucle.during.crisis.geometry import areas, shapes
+from boucle.during.crisis.instructions import responses
 from boucle.during.crisis.maps import queries as maps_queries
-from boucle.during.crisis.maps.engine import areas, shapes
-from boucle.during.crisis.models import PublicAlert, Room, Zone
+from boucle.during.crisis.models import AlertSubscriber, PublicAlert, Room, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock
 from boucle.foundation.core.page_cache import cache_control
 from boucle.foundation.core.text import fold, tokenize
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_within
 
 DEFAULT_HOURS, ALL_CLEAR_HOURS = 6, 2
 SENTENCE_BREAK = re.compile(r"(?<=[.!?…])\s+")
@@ -42,7 +44,9 @@ def compute_expiry(hours: int) -> datetime:
 
 
 def find_hazard(room: Room) -> str:
-    """Return the hazard of the activated scenario, else the hazard in the situation's name, else ""."""
+    """Return the crisis's hazard, else that of the activated scenario, else the one in its name, else ""."""
+    if room.situation.hazard:
+        return room.situation.hazard
     hazard = Scenario.objects.filter(activations__situation=room.pk).values_list("hazard", flat=True).first()
     events = phrases.list_presets("events", get_preset_language())
     name = fold(room.situation.name.replace(room.situation.territory.name, ""))  # Saint-Gelais has no frost
@@ -50,13 +54,20 @@ def find_hazard(room: Room) -> str:
     return hazard or next(named, "")
 
 
+def _list_languages(territory: Territory) -> list[str]:
+    """Return the country's other languages, and those that subscribers chose."""
+    main, *usual = phrases.COUNTRY_LANGUAGES.get(territory.country, phrases.DEFAULT_LANGUAGES)
+    others = AlertSubscriber.objects.filter(match_within([territory.pk]), confirmed_at__isnull=False)
+    chosen = set(others.exclude(language__in=[main, *usual]).order_by().values_list("language", flat=True).distinct())
+    return [*usual, *(code for code in phrases.load_phrases()["languages"] if code in chosen)]
+
+
 def build_blank_initial(room: Room) -> dict[str, Any]:
-    country = room.situation.territory.country
     return {
         "event": find_hazard(room),
         "expires_at": compute_expiry(DEFAULT_HOURS),
         "communes": [commune.code for commune in room.situation.communes.all()],
-        "languages": list(phrases.COUNTRY_LANGUAGES.get(country, phrases.DEFAULT_LANGUAGES)[1:]),
+        "languages": _list_languages(room.situation.territory),
         "severity": CapSeverity.SEVERE,
         "urgency": CapUrgency.IMMEDIATE,
         "certainty": CapCertainty.OBSERVED,
@@ -176,7 +187,7 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
         "uid": alert.uid,
         "seen": alert.written_at.isoformat(),
         "event": phrases.find_event_code(first["event"]),
-        "headline": _get_custom_headline(alert, first),
+        "headline": get_custom_headline(alert, first),
         "ready": steps,
         "steps": _format_custom_steps(first, steps),
         "description": first["description"],
@@ -184,7 +195,6 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
         "communes": communes,
         "polygon": alert.polygon,
         "hazard_zone": find_hazard_zone(alert),
-        "streets": "\n".join(alert.streets),
         "stretches": alert.list_stretches(),
         "exclusions": alert.exclusions,
         "is_silent": alert.is_silent,
@@ -193,7 +203,7 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
         **{name: getattr(alert, name) for name in ("begins_at", "expires_at", "severity", "urgency", "certainty")},
     }
     for text in others:
-        fields[f"headline_{text['language']}"] = _get_custom_headline(alert, text)
+        fields[f"headline_{text['language']}"] = get_custom_headline(alert, text)
         fields[f"steps_{text['language']}"] = _format_custom_steps(text, steps)
     return fields
 
@@ -211,7 +221,7 @@ def _format_place(streets: Sequence[str], communes: Sequence[Territory], place: 
     return (", ".join(names[:MAX_HEADLINE_PLACES]) + cut) or place.name
 
 
-def _get_custom_headline(alert: PublicAlert, text: dict[str, Any]) -> str:
+def get_custom_headline(alert: PublicAlert, text: dict[str, Any]) -> str:
     """Return the alert's headline if staff wrote it, or "" if it was generated and should be generated again."""
     place = alert.room.situation.territory
     communes = list(alert.communes.all())

@@ -14,8 +14,9 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.crisis.alerts.queries import REMINDER_LEAD, SENT_SUCCESSORS
+from boucle.during.crisis.alerts.queries import REMINDER_LEAD
 from boucle.during.crisis.enums import CapMessageType, VerificationLevel
+from boucle.during.crisis.instructions.queries import SENT_SUCCESSORS
 from boucle.during.crisis.models import Check, Notice, PublicAlert, Signal, SituationReport, Zone
 from boucle.during.crisis.signals.notices import queries as notices_queries
 from boucle.foundation.core.open_items import Words, if_past

@@ -1,6 +1,7 @@
 """What approving a draft alert does to an order."""
 
 from collections.abc import Sequence
+from copy import copy
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
@@ -8,20 +9,20 @@ import shapely
 
 from boucle.before.town.models import HazardZone
 from boucle.during.crisis.alerts import evacuations, initial_data, queries
-from boucle.during.crisis.alerts.engine import phrases, responses
+from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import CapMessageType, ZoneKind
-from boucle.during.crisis.maps import areas as maps_areas
+from boucle.during.crisis.geometry import areas, shapes
+from boucle.during.crisis.instructions import areas as zone_areas
+from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.maps.drafts import ZoneDraft, build_zone
-from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import PublicAlert, Room, Zone
-from boucle.foundation.core import ids
+from boucle.foundation.core import clock, ids
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.territories.addresses import coverage
 from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
-RESPONSES = {ZoneKind.EVACUATED.value: responses.EVACUATE, ZoneKind.CONFINED.value: responses.SHELTER}
 MAX_NAMED_STREETS = 3  # in the name of a drawing
 
 
@@ -47,7 +48,7 @@ def infer_proposal(alert: PublicAlert) -> Proposal | None:
     if alert.zone is not None:
         return Proposal(alert.zone.kind, alert.zone.shelter_id)
     has_area = alert.streets or alert.polygon or alert.circle
-    return Proposal(ZoneKind.EVACUATED.value) if has_area and queries.is_evacuation(alert) else None
+    return Proposal(ZoneKind.EVACUATED.value) if has_area and instructions_queries.is_evacuation(alert) else None
 
 
 def build_zone_draft(alert: PublicAlert, kind: str) -> ZoneDraft:
@@ -59,10 +60,10 @@ def build_zone_draft(alert: PublicAlert, kind: str) -> ZoneDraft:
     if shape is None and not (zone and zone.is_drawn):
         known = zone.list_stretches() if zone else []
         shown = alert.follows.list_stretches() if alert.follows else known  # only what its author saw is corrected
-        kept = maps_areas.drop_corrected(known, alert.list_stretches())
+        kept = zone_areas.drop_corrected(known, alert.list_stretches())
         known = [each for each in known if each in kept or each not in shown]
-        added = [_add_commune(each, alert) for each in maps_areas.list_uncovered(alert.list_stretches(), by=known)]
-        return build_street_draft(kind, [*maps_areas.list_uncovered(known, by=added), *added], hazard)
+        added = [_add_commune(each, alert) for each in zone_areas.list_uncovered(alert.list_stretches(), by=known)]
+        return build_street_draft(kind, [*zone_areas.list_uncovered(known, by=added), *added], hazard)
     if zone and zone.geometry:
         former = shapes.load_shape(zone.geometry)
         shape = shapely.unary_union([former, shape]) if shape and not queries.has_area_of(alert, zone) else former
@@ -132,7 +133,9 @@ def add_stay_steps(texts: list[dict[str, Any]], order: Zone, kept_streets: Seque
     where = ", ".join(each.where for each in staying)
     for text in texts:
         [inside] = phrases.list_step_labels(["inside"], text["language"])
-        text["steps"] = [*text["steps"], phrases.join_with_colon(where, inside, text["language"])]
+        step = phrases.join_with_colon(where, inside, text["language"])
+        text["steps"] = [*text["steps"], step]
+        text["general_steps"] = [step]  # a household's own message has its own instruction instead
     return texts
 
 
@@ -147,7 +150,27 @@ def name_what_ends(end: PublicAlert, order: Zone) -> None:
         text["headline"] = text["headline"].replace(former, new, 1)
 
 
+def list_outcome(alert: PublicAlert, proposal: Proposal) -> list[Zone]:
+    """Return the orders that approving a draft would give, change or end, unsaved. The draft's own comes first."""
+    zone = alert.zone
+    if alert.type != CapMessageType.CANCEL:
+        given = build_zone(alert.room, build_zone_draft(alert, proposal.kind))
+        given.uid = zone.uid if zone else given.uid
+        return [given]
+    assert zone is not None
+    ended = copy(zone)
+    ended.ended_at = clock.now()
+    if not proposal.kept_streets:
+        return [ended]
+    kept = copy(zone)
+    stretches = split_streets(zone, proposal.kept_streets)
+    kept.set_stretches(stretches[0])
+    ended.set_stretches(stretches[1])
+    ended.uid = ids.uuid7()
+    return [ended, kept]
+
+
 def _list_overlapping(room: Room, zone: Zone, kind: ZoneKind) -> list[Zone]:
     """Return the other orders in force of this kind that hold part of a zone."""
     others = (each for each in queries.select_orders_in_force(room.situation, kind) if each != zone)
-    return [each for each in others if maps_areas.build_zone_area(zone).overlaps(maps_areas.build_zone_area(each))]
+    return [each for each in others if zone_areas.build_zone_area(zone).overlaps(zone_areas.build_zone_area(each))]

@@ -8,8 +8,9 @@ from boucle.commons.maps.queries.background import Point
 from boucle.during.crisis.alerts import banner
 from boucle.during.crisis.alerts.public_orders import Order
 from boucle.during.crisis.enums import ORDER_KINDS
-from boucle.during.crisis.maps import areas, places
-from boucle.during.crisis.maps.engine import shapes
+from boucle.during.crisis.geometry import shapes
+from boucle.during.crisis.instructions import areas
+from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.shelters.queries import list_public_shelters
 from boucle.during.crisis.signals.notices import queries as notices_queries

@@ -2,18 +2,19 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import cached_property
 
-from django.db.models import Exists, Q
+from django.db.models import Exists
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.during.crisis.alerts import display, named_shelters, queries
 from boucle.during.crisis.alerts.changes import Change, list_changes
-from boucle.during.crisis.alerts.engine import phrases, responses
+from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType
-from boucle.during.crisis.maps import areas
+from boucle.during.crisis.instructions import areas, engine, responses
+from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.models import PublicAlert, Shelter, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock, formatting
@@ -22,8 +23,8 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
-RETURN_PERIOD = timedelta(hours=48)  # people who slept far away may not look before the next day
 MAX_HEADER_STREETS = 3
+DEFAULT_STEPS = {"evacuated": ["leave"], "confined": ["inside", "windows"], "ready": [phrases.GET_READY]}
 
 
 @dataclass(frozen=True)
@@ -37,9 +38,13 @@ class Order:
     def area(self) -> areas.ZoneArea:
         return areas.build_zone_area(self.zone)
 
+    @cached_property
+    def rule(self) -> engine.Order:
+        return instructions_queries.build_order(self.zone, self.area)
+
     @property
     def response(self) -> str:
-        return responses.EVACUATE if self.zone.is_evacuation else responses.SHELTER
+        return responses.BY_KIND[self.zone.kind]
 
     def concerns(self, place: Territory) -> bool:
         """A group's order concerns only the communes that it touches."""
@@ -87,6 +92,8 @@ class LocalizedOrder:
 
     @property
     def _name(self) -> str:
+        if self.zone.is_warning:
+            return _("Order to get ready to leave")
         return _("Order to evacuate") if self.is_evacuation else _("Order to stay indoors")
 
     @property
@@ -190,9 +197,8 @@ class LocalizedOrder:
     def _complete_steps(self, text: display.AlertText) -> list[str]:
         """Add the instruction and the shelter, unless the alert's own words give them."""
         steps = responses.drop_waiting_advice(text.steps) if self.is_beside_evacuation else list(text.steps)
-        if self.alert is None or self.orders[0].response not in queries.list_responses(self.alert):
-            codes = ["leave"] if self.is_evacuation else ["inside", "windows"]
-            steps = [*phrases.list_step_labels(codes, text.language), *steps]
+        if self.alert is None or self.orders[0].response not in instructions_queries.list_responses(self.alert):
+            steps = [*phrases.list_step_labels(DEFAULT_STEPS[self.zone.kind], text.language), *steps]
         shelter = self._shelter
         if shelter is None or named_shelters.search(named_shelters.normalize(" ".join(steps)), [shelter]):
             return steps
@@ -241,6 +247,8 @@ class Return:
             area = _("%(area)s, except where another order is in force") % {"area": area}
         if self.order.zone.is_evacuation:
             return _("You may go home: %(area)s") % {"area": area}
+        if self.order.zone.is_warning:
+            return _("End of the order to get ready to leave: %(area)s") % {"area": area}
         return _("End of the order to stay indoors: %(area)s") % {"area": area}
 
 
@@ -253,21 +261,16 @@ def list_orders(territory: Territory) -> list[Order]:
     """Return the real orders in force, gravest first, and the ended ones that an alert may still repeat."""
     zones = Zone.objects.filter(
         territories_queries.match_overlapping(territory.pk, "room__situation__territory"),
-        match_recent(),
+        instructions_queries.match_recent(),
         room__situation__nature__in=PUBLIC_NATURES,
     )
     found = list(zones.select_related("room__situation__territory").order_by("-pk"))
     found.sort(key=lambda each: ORDER_KINDS.index(each.kind))
     latest = queries.select_public(territory).filter(
-        ~Exists(queries.SENT_SUCCESSORS), zone__in=[each.pk for each in found if each.ended_at is None]
+        ~Exists(instructions_queries.SENT_SUCCESSORS), zone__in=[each.pk for each in found if each.ended_at is None]
     )
     alerts = {each.zone_id: each for each in reversed(latest.exclude(type=CapMessageType.CANCEL))}
     return [Order(each, alerts.get(each.pk)) for each in found]
-
-
-def match_recent() -> Q:
-    is_recent = Q(ended_at=None) | Q(ended_at__gt=clock.now() - queries.FEED_RETENTION)
-    return Q(kind__in=ORDER_KINDS) & (is_recent | Q(room__situation__closed_at=None))
 
 
 def merge(
@@ -305,7 +308,7 @@ def merge(
 
 def list_returns(place: Territory, orders: Sequence[Order]) -> list[Return]:
     """Return the orders that ended within `RETURN_PERIOD`, latest first."""
-    since = clock.now() - RETURN_PERIOD
+    since = clock.now() - instructions_queries.RETURN_PERIOD
     in_force = [each for each in orders if each.zone.ended_at is None]
     ended = [each for each in orders if each.zone.ended_at and each.zone.ended_at > since and each.concerns(place)]
     returns = [Return(each, [other for other in in_force if each.overlaps(other)]) for each in ended]
@@ -354,7 +357,7 @@ def _announces(alert: PublicAlert, order: Order) -> bool:
 
 
 def _repeats(alert: PublicAlert, order: Order) -> bool:
-    return order.response in queries.list_responses(alert)
+    return order.response in instructions_queries.list_responses(alert)
 
 
 def _shares_commune(alert: PublicAlert, order: Order) -> bool:

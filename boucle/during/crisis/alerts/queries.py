@@ -10,9 +10,17 @@ from uuid import UUID, uuid5
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
-from boucle.during.crisis.alerts.engine import phrases, responses
+from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType, CapSeverity, CapStatus, Topic, ZoneKind
-from boucle.during.crisis.maps.engine import areas, shapes
+from boucle.during.crisis.geometry import areas, shapes
+from boucle.during.crisis.instructions import responses
+from boucle.during.crisis.instructions.queries import (
+    SENT_SUCCESSORS,
+    is_evacuation,
+    list_responses,
+    match_rooms,
+    match_shown,
+)
 from boucle.during.crisis.models import LogEntry, Notice, PublicAlert, Room, Shelter, Zone
 from boucle.during.crisis.shelters.queries import match_under_order
 from boucle.during.crisis.sources.queries import list_warnings
@@ -29,7 +37,6 @@ FEED_RETENTION = timedelta(days=7)  # how long an expired alert stays in the fee
 MAX_FEED_ENTRIES = 50
 MAX_SILENT = 5  # after more silent updates in a row, an expired alert's calls stay open until closing
 REMINDER_LEAD = timedelta(minutes=30)  # staff are reminded this long before an alert expires
-SENT_SUCCESSORS = PublicAlert.objects.filter(follows=OuterRef("pk"), sent_at__isnull=False)
 COMMUNES = PublicAlert.communes.through.objects.filter(publicalert=OuterRef("pk"))
 
 
@@ -70,14 +77,9 @@ def list_overlapping(alert: PublicAlert) -> dict[PublicAlert, bool]:
     }
 
 
-def list_responses(alert: PublicAlert) -> set[str]:
-    """Return the CAP response types of the alert's preset instructions, and those that its own words order."""
-    first = alert.texts[0]
-    return {*alert.responses, *responses.detect_responses([first["headline"], *first["steps"]])}
-
-
-def is_evacuation(alert: PublicAlert) -> bool:
-    return alert.type != CapMessageType.CANCEL and responses.EVACUATE in list_responses(alert)
+def says_to_stay(alert: PublicAlert) -> bool:
+    ordered = list_responses(alert) if alert.type != CapMessageType.CANCEL else set()
+    return responses.SHELTER in ordered and responses.EVACUATE not in ordered
 
 
 def _leaves_out(alert: PublicAlert, other: PublicAlert) -> bool:
@@ -122,15 +124,6 @@ def select_public(territory: Territory) -> QuerySet[PublicAlert]:
 def list_current(territory: Territory) -> list[PublicAlert]:
     """Return the alerts and cancellations that have neither expired nor been replaced."""
     return list(select_public(territory).filter(~Exists(SENT_SUCCESSORS), expires_at__gt=clock.now()))
-
-
-def match_shown() -> Q:
-    """Build the filter for the alerts that the public sees: those in force, and the expired ones of an open situation.
-
-    Expired alerts stay visible because residents would take their disappearance for an all-clear.
-    """
-    is_unlifted = Q(room__situation__closed_at=None) & ~Q(type=CapMessageType.CANCEL)
-    return ~Exists(SENT_SUCCESSORS) & (Q(expires_at__gt=clock.now()) | is_unlifted)
 
 
 def list_shown(territory: Territory) -> list[PublicAlert]:
@@ -248,18 +241,19 @@ def is_widening(alert: PublicAlert) -> bool:
 
 def select_orders_in_force(situation: Situation, *kinds: ZoneKind) -> QuerySet[Zone]:
     """Select the orders, by default to leave, of every crisis that overlaps this one, even a closed one."""
-    zones = Zone.objects.filter(kind__in=kinds or [ZoneKind.EVACUATED], ended_at=None).select_related(
-        "room__situation__territory"
-    )
-    if situation.nature not in PUBLIC_NATURES:
-        return zones.filter(room=situation.pk)
-    real = Situation.objects.public().filter(territories_queries.match_overlapping(situation.territory_id))
-    return zones.filter(room__situation__in=real)
+    zones = Zone.objects.filter(match_rooms(situation), kind__in=kinds or [ZoneKind.EVACUATED], ended_at=None)
+    return zones.select_related("room__situation__territory")
 
 
 def find_order(alert: PublicAlert) -> Zone | None:
     """Return the order in force that an alert announces."""
     return alert.room.zones.filter(pk=alert.zone_id, ended_at=None).first() if alert.zone_id else None
+
+
+def get_zone(alert: PublicAlert) -> Zone | None:
+    """Return the order that an alert gives or ends. The end of one that was ended from the map has no zone."""
+    is_end = alert.type == CapMessageType.CANCEL
+    return alert.zone or (alert.follows.zone if is_end and alert.follows else None)
 
 
 def list_order_alerts(zone: Zone) -> list[PublicAlert]:

@@ -6,10 +6,10 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import Channel, Direction, Topic, ZoneKind
+from boucle.during.crisis.geometry import shapes
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.maps import follow_up
 from boucle.during.crisis.maps.drafts import ZoneDraft, build_zone
-from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Room, Zone
 from boucle.during.crisis.orders.actions import returns, roll

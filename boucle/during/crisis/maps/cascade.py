@@ -15,7 +15,7 @@ from boucle.before.dominos.power_cut import draft
 from boucle.before.dominos.power_cut import queries as power_cut_queries
 from boucle.before.plans import rules as plans_rules
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps.engine import shapes
+from boucle.during.crisis.geometry import shapes
 from boucle.during.crisis.models import Zone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.models import Territory

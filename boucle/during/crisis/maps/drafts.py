@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.dominos.models import Service
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps.engine import shapes
+from boucle.during.crisis.geometry import shapes
 from boucle.during.crisis.models import Room, Zone
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language

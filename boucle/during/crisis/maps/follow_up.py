@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from boucle.before.dominos.models import Service
 from boucle.before.town.enums import NEVER_OPEN_STAKES
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps.engine import shapes
+from boucle.during.crisis.geometry import shapes
 from boucle.during.crisis.maps.impact import Impact
 from boucle.foundation.core import clock
 from boucle.foundation.core.columns import fit
@@ -26,6 +26,7 @@ ALERT_STEPS = {
     ZoneKind.FLOOD: ["upstairs", "car"],
     ZoneKind.EVACUATED: ["leave"],
     ZoneKind.CONFINED: ["inside"],
+    ZoneKind.READY: ["ready"],
 }
 
 
@@ -91,6 +92,5 @@ def build_alert_initial(impact: Impact) -> dict[str, Any]:
         "ready": ALERT_STEPS[ZoneKind(zone.kind)],
         "communes": [],
         "polygon": shapes.format_alert_polygon(impact.shape) if zone.is_drawn else "",
-        "streets": "" if zone.is_drawn else "\n".join(zone.streets),
-        "stretches": zone.list_stretches(),
+        "stretches": [] if zone.is_drawn else zone.list_stretches(),
     }

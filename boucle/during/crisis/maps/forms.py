@@ -12,9 +12,9 @@ from django.utils.translation import gettext_lazy
 from boucle.before.dominos.models import Service
 from boucle.before.town.models import HazardZone
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.geometry import shapes
 from boucle.during.crisis.maps import cascade, follow_up
 from boucle.during.crisis.maps.drafts import ZoneDraft
-from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.maps.fields import add_hazard_zone_field, name_zone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import LineField
@@ -22,7 +22,7 @@ from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.privacy import addresses as privacy_addresses
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import coverage, geocoder
-from boucle.foundation.territories.addresses.fields import StreetsField, StreetsMixin
+from boucle.foundation.territories.addresses.street_rows import StreetsField, StreetsMixin
 from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.models import Territory
 
@@ -35,7 +35,9 @@ class ZoneForm(StreetsMixin, forms.Form):
         coerce=ZoneKind,
         label=gettext_lazy("What to record"),
         choices=[
-            (kind.value, capfirst(kind.label)) for kind in ZoneKind if kind not in (ZoneKind.OUTAGE, ZoneKind.CONFINED)
+            (kind.value, capfirst(kind.label))
+            for kind in ZoneKind
+            if kind not in (ZoneKind.OUTAGE, ZoneKind.CONFINED, ZoneKind.READY)
         ],
         initial=ZoneKind.ROAD.value,
         widget=forms.RadioSelect,
@@ -65,6 +67,8 @@ class ZoneForm(StreetsMixin, forms.Form):
         typed = "\n".join([*self.cleaned_data.get("known", ()), self.cleaned_data["streets"]])
         is_order = self.cleaned_data.get("kind") == ZoneKind.EVACUATED
         stretches = self.read_streets(typed, may_ask=is_order and not self.data.get("drawing"))
+        if not is_order:  # the number of a flooded house is not published
+            stretches = [each.widen_to_street() if each.is_building else each for each in stretches]
         return [each if each.has_range else self._make_public(each) for each in stretches]
 
     def _make_public(self, stretch: Stretch) -> Stretch:

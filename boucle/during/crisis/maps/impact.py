@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Generic, TypeVar
 
@@ -11,7 +11,9 @@ from django.db.models import Q, QuerySet
 from boucle.before.plans.entries.presets import ACTIVE_STATES
 from boucle.before.town.models import Site
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps import areas as maps_areas
+from boucle.during.crisis.instructions import areas as zone_areas
+from boucle.during.crisis.instructions import engine
+from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.maps import cascade
 from boucle.during.crisis.models import AlertSubscriber, Zone
 from boucle.during.mutual_aid.models import RegisteredPerson
@@ -57,13 +59,16 @@ class Impact:
         self.zone = zone
         self.user = user
         self.territory = zone.room.situation.territory
-        self.area = maps_areas.build_zone_area(zone)
+        self.area = zone_areas.build_zone_area(zone)
         self.shape = self.area.shape
         self.is_outage = zone.kind == ZoneKind.OUTAGE
         self.is_drawn = zone.is_drawn
 
-    def contains(self, address: Address) -> Verdict:
-        return self._tested_area.contains(address)
+    def judge(self, address: Address) -> Verdict:
+        """Say whether an address is inside. For an order, the household's answer says so."""
+        if not self.zone.is_order:
+            return self._tested_area.contains(address)
+        return engine.decide(address, self._orders).is_inside(instructions_queries.get_key(self.zone))
 
     @cached_property
     def cascade(self) -> cascade.Cascade:
@@ -88,7 +93,7 @@ class Impact:
 
     @cached_property
     def people(self) -> Group[RegisteredPerson]:
-        group = _group_by_verdict((each, self.contains(each.contact.location)) for each in self.select_near_people())
+        group = _group_by_verdict((each, self.judge(each.contact.location)) for each in self.select_near_people())
         group.total = RegisteredPerson.objects.filter(territory__in=self._granting).count()
         return group
 
@@ -99,7 +104,7 @@ class Impact:
 
     @cached_property
     def sites(self) -> Group[Site]:
-        return _group_by_verdict((each, self.contains(each.location)) for each in self.list_sites())
+        return _group_by_verdict((each, self.judge(each.location)) for each in self.list_sites())
 
     def list_sites(self) -> list[Site]:
         """A plan that is shared adds its sites that may be public, without their contact."""
@@ -121,7 +126,7 @@ class Impact:
 
         A subscriber with several street addresses is inside the zone if any of those addresses is inside.
         """
-        verdicts = self._tested_area.judge_rows(self.select_subscribers().order_by(), "destination")
+        verdicts = self._tested_area.judge_rows(self.select_subscribers().order_by(), "destination", self.judge)
         inside_last = sorted(verdicts, key=lambda each: (False, None, True).index(each[1]))
         group = _group_by_verdict(dict(inside_last).items())
         group.total = self.select_subscribers().order_by().values("destination").distinct().count()
@@ -131,7 +136,7 @@ class Impact:
         """Somebody who gave no address wants every alert, but is not known to live anywhere."""
         if not subscriber.address and subscriber.lat is None:
             return False
-        verdict = self.contains(subscriber.location)
+        verdict = self.judge(subscriber.location)
         return verdict if subscriber.address else bool(verdict)
 
     def list_houses(self) -> list[Address]:
@@ -152,6 +157,12 @@ class Impact:
     def _granting(self) -> QuerySet[Within, int]:
         """An order lists and phones people, so a group reaches only the communes for which it acts."""
         return select_granting_ids([self.territory.pk], GroupAccess.ACT)
+
+    @cached_property
+    def _orders(self) -> engine.Orders:
+        """The zone counts as in force, so that its own page says whom it held even long after its end."""
+        own = replace(instructions_queries.build_order(self.zone, self.area), ended_at=None)
+        return instructions_queries.load_orders(self.zone.room.situation, own)
 
     @cached_property
     def _tested_area(self) -> Area:

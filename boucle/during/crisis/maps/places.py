@@ -21,8 +21,8 @@ from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.enums import CaseStatus
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ORDER_KINDS, Topic, Urgency, VerificationLevel, ZoneKind
+from boucle.during.crisis.geometry import shapes as maps_shapes
 from boucle.during.crisis.maps import house_dots
-from boucle.during.crisis.maps.engine import shapes as maps_shapes
 from boucle.during.crisis.models import Message, Notice, Room, Shelter, Signal, Zone
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.signals import queue
@@ -70,6 +70,7 @@ SYMBOLS = {
         Symbol("transport", CaseStatus.TRANSPORT.label, "truck", "people"),
         Symbol("evacuated", gettext_lazy("evacuated zone"), "log-out", "zones"),
         Symbol("confined", gettext_lazy("shelter-in-place zone"), "shield", "zones"),
+        Symbol("ready", gettext_lazy("zone ready to evacuate"), "backpack", "zones"),
         Symbol("flood", gettext_lazy("flooded zone"), "waves-horizontal", "zones"),
         Symbol("outage", gettext_lazy("service down"), "zap-off", "zones"),
         Symbol("road", gettext_lazy("closed road"), "ban", "zones"),

@@ -16,6 +16,7 @@ from boucle.during.crisis.models.subscribers import (
     AlertDispatch,
     AlertPush,
     AlertSubscriber,
+    LastInstruction,
     ReplacedSubscriber,
 )
 from boucle.during.crisis.models.teams import Team, TeamMember
@@ -35,6 +36,7 @@ __all__ = [
     "Escalation",
     "ExternalAlert",
     "GaugeReading",
+    "LastInstruction",
     "LogEntry",
     "LogFile",
     "Message",

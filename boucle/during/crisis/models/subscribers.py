@@ -71,6 +71,17 @@ class AlertDispatch(models.Model):
         ordering = ["pk"]
 
 
+class LastInstruction(models.Model):
+    """What a number, an email address or a device was last told to do, so that it is written to when that changes."""
+
+    digest = models.CharField(max_length=32, db_index=True)  # of the destination. It is keyed, so it names nobody.
+    answer = models.TextField(blank=True)  # see `households.Households`; empty once no order applies
+    alert = models.ForeignKey(PublicAlert, models.CASCADE, related_name="+")  # under which it was sent
+
+    class Meta:
+        ordering = ["id"]
+
+
 class AlertPush(models.Model):
     alert = models.ForeignKey(PublicAlert, models.CASCADE, related_name="pushes")
     subscriber = models.ForeignKey(AlertSubscriber, models.SET_NULL, null=True, blank=True, related_name="+")

@@ -13,8 +13,8 @@ from boucle.during.crisis.models.street_lists import StreetList
 class Zone(StreetList):
     """A part of the territory that the crisis affects. `notice` is its public announcement.
 
-    An evacuated or shelter-in-place zone is an order. Its alerts, the public pages and the list of people derive from
-    it, and it holds until staff end it, whatever becomes of its alert or of its crisis.
+    A zone of `ORDER_KINDS` is an order. Its alerts, the public pages and the list of people derive from it, and it
+    holds until staff end it, whatever becomes of its alert or of its crisis.
     """
 
     uid = models.UUIDField(unique=True)  # idempotency key
@@ -43,6 +43,11 @@ class Zone(StreetList):
     @property
     def is_evacuation(self) -> bool:
         return self.kind == ZoneKind.EVACUATED
+
+    @property
+    def is_warning(self) -> bool:
+        """Whether it is an order to get ready, which may become an evacuation."""
+        return self.kind == ZoneKind.READY
 
     @property
     def where(self) -> str:

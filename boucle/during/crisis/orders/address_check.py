@@ -4,6 +4,7 @@ import math
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
+from typing import TypeGuard
 
 from boucle.during.crisis.alerts import banner, public_map, public_orders
 from boucle.during.crisis.alerts.banner import Announcement
@@ -11,13 +12,15 @@ from boucle.during.crisis.alerts.display import LocalizedAlert
 from boucle.during.crisis.alerts.public_orders import LocalizedOrder, Order
 from boucle.during.crisis.alerts.queries import select_orders_in_force
 from boucle.during.crisis.enums import ORDER_KINDS, ZoneKind
-from boucle.during.crisis.maps import areas
+from boucle.during.crisis.instructions import areas, engine
+from boucle.during.crisis.instructions import queries as instructions_queries
+from boucle.during.crisis.instructions.engine import Instruction
+from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.shelters.queries import PublicShelter, list_public_shelters
 from boucle.foundation.core import restores, text, tiles
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import reader
-from boucle.foundation.territories.addresses.areas import Area, combine
 from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.models import Territory
 
@@ -27,6 +30,7 @@ MAX_LENGTH = 200
 class Verdict(StrEnum):
     LEAVE = "leave"
     STAY = "stay"
+    READY = "ready"
     RETURN = "return"
     NONE = "none"
     UNKNOWN = "unknown"
@@ -56,7 +60,11 @@ class Answer:
 
     @property
     def possible_orders(self) -> list[Announcement]:
-        return [each for each in (*self.applying, *self.doubtful) if _is_order(each)]
+        return [each for each in self.doubtful if _is_order(each)]
+
+    @property
+    def sure_order(self) -> Announcement | None:
+        return next(filter(_is_order, self.applying), None)
 
     @property
     def other_alerts(self) -> list[Announcement]:
@@ -90,56 +98,60 @@ def check_caller(situation: Situation, address: str) -> Answer:
     home = reader.read_address(address, situation.territory)
     place = reader.find_commune(home, situation.territory)
     if situation.nature in PUBLIC_NATURES:
-        return _judge(home, place, _list_verdicts(home, place))
-    played = [LocalizedOrder((Order(zone, None),)) for zone in select_orders_in_force(situation, *ORDER_KINDS)]
-    return _judge(home, place, [(each, _holds(each, home)) for each in played])
+        return _judge(home, place, banner.list_orders(place), banner.list_banner_alerts(place))
+    return _judge(home, place, [Order(zone, None) for zone in select_orders_in_force(situation, *ORDER_KINDS)], [])
 
 
 def find_order(home: Address, place: Territory) -> Answer:
-    answer = _judge(home, place, _list_verdicts(home, place))
+    answer = _judge(home, place, banner.list_orders(place), banner.list_banner_alerts(place))
     return _add_shelter(answer) if answer.may_have_to_leave else answer
 
 
-def _judge(home: Address, place: Territory, verdicts: list[tuple[Announcement, bool | None]]) -> Answer:
-    """A guess may raise an alarm, but it never lets anybody stay, go home or feel safe."""
-    applying = [each for each, verdict in verdicts if verdict]
-    doubtful = [each for each, verdict in verdicts if verdict is None]
-    alerts = [each for each in applying if isinstance(each, LocalizedAlert) and not each.is_evacuation]
-    if order := next((each for each in applying if each.is_evacuation), None):
-        return Answer(Verdict.LEAVE, home, place, [order, *(each for each in alerts if not each.says_to_stay)])
+def _judge(home: Address, place: Territory, orders: Sequence[Order], shown: Sequence[Announcement]) -> Answer:
+    """Show the household's answer, then the alerts that order nothing. One that says to stay spares those who leave."""
+    announced = _index_announcements(orders, shown)
+    rules = [*(each.rule for each in orders), *map(instructions_queries.build_alert_order, _list_without_zone(shown))]
+    decided = engine.decide(home, instructions_queries.gather(rules))
+    own = [announced[decided.order.key]] if decided.order else []
+    possible = list({id(each): each for each in (announced[order.key] for order in decided.possible)}.values())
+    verdicts = [(each, areas.build_alert_area(each.alert).contains(home)) for each in shown if _orders_nothing(each)]
+    alerts = [each for each, verdict in verdicts if verdict]
+    if decided.instruction == Instruction.LEAVE:
+        return Answer(Verdict.LEAVE, home, place, [*own, *(each for each in alerts if not each.says_to_stay)])
+    answer = Answer(
+        Verdict.UNKNOWN,
+        home,
+        place,
+        [*own, *alerts],
+        [*possible, *(each for each, verdict in verdicts if verdict is None)],
+    )
     if restores.get_restored_to():
-        return Answer(Verdict.UNKNOWN, home, place, applying, doubtful, may_be_outdated=True)
-    order = next(filter(_is_order, applying), None)
-    if order and not any(each.is_evacuation for each in doubtful):
-        return Answer(Verdict.STAY, home, place, [order, *alerts], [each for each in doubtful if not _is_order(each)])
-    if home.is_guess or any(map(_is_order, doubtful)):
-        return Answer(Verdict.UNKNOWN, home, place, applying, doubtful)
-    returns = public_orders.list_returns(place, banner.list_orders(place))
-    if ended := next((each for each in returns if each.order.area.contains(home)), None):
-        return Answer(Verdict.RETURN, home, place, alerts, doubtful, ended)
-    return Answer(Verdict.NONE if home.is_in_base else Verdict.UNKNOWN, home, place, alerts, doubtful)
+        return replace(answer, may_be_outdated=True)
+    if decided.instruction == Instruction.UNSURE or (home.is_doubtful and not decided.order) or not home.words:
+        return answer
+    returns = public_orders.list_returns(place, orders) if decided.instruction == Instruction.RETURN else []
+    ended = next((each for each in returns if each.order.rule is decided.ended), None)
+    verdict = Verdict.NONE if decided.instruction == Instruction.RETURN and not ended else Verdict(decided.instruction)
+    return replace(answer, verdict=verdict, ended=ended)
 
 
-def _list_verdicts(home: Address, place: Territory) -> list[tuple[Announcement, bool | None]]:
+def _index_announcements(orders: Sequence[Order], shown: Sequence[Announcement]) -> dict[str, Announcement]:
     """A group's order may reach a house of a commune whose pages do not show it, if its border is not known."""
-    shown = banner.list_banner_alerts(place)
-    known = {order.zone.pk for each in shown if isinstance(each, LocalizedOrder) for order in each.orders}
-    hidden = [each for each in _list_in_force(place) if each.zone.pk not in known]
-    return [
-        *((each, _holds(each, home)) for each in shown),
-        *((LocalizedOrder((each,), each.alert), True) for each in hidden if each.area.contains(home)),
-    ]
+    found: dict[str, Announcement] = {each.rule.key: LocalizedOrder((each,), each.alert) for each in orders}
+    for each in shown:
+        if each.alert and each.alert.zone_id is None:
+            found[each.alert.uid.hex] = each
+        if isinstance(each, LocalizedOrder):
+            found |= {order.rule.key: each for order in each.orders}
+    return found
 
 
-def _list_in_force(place: Territory) -> list[Order]:
-    return [each for each in banner.list_orders(place) if each.zone.ended_at is None]
+def _list_without_zone(shown: Sequence[Announcement]) -> list[PublicAlert]:
+    return [each.alert for each in shown if each.is_evacuation and each.alert and each.alert.zone_id is None]
 
 
-def _holds(announcement: Announcement, home: Address) -> bool | None:
-    parts: list[Area] = [each.area for each in announcement.orders] if isinstance(announcement, LocalizedOrder) else []
-    if announcement.alert and announcement.alert.zone_id is None:
-        parts.append(areas.build_alert_area(announcement.alert))
-    return combine({each.contains(home) for each in parts})
+def _orders_nothing(announcement: Announcement) -> TypeGuard[LocalizedAlert]:
+    return not _is_order(announcement)
 
 
 def _is_order(announcement: Announcement) -> bool:
@@ -151,11 +163,11 @@ def _add_shelter(answer: Answer) -> Answer:
     """Choose the nearest shelter that has room, outside every order and, if possible, the hazard's zone."""
     home = answer.home
     place = answer.place
-    orders = _list_in_force(place)
+    orders = instructions_queries.gather(each.rule for each in banner.list_orders(place))
     shelters = [
         each
         for each in list_public_shelters(place)
-        if not each.is_full and not any(order.area.contains(each.location) for order in orders)
+        if not each.is_full and engine.decide(each.location, orders).order is None
     ]
     shelters = [each for each in shelters if not each.is_exposed] or shelters
     distances = [(_measure(home, each), each) for each in shelters]

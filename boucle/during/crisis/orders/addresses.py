@@ -1,5 +1,6 @@
 """Put cases under the orders that hold their address, and at their door."""
 
+from collections.abc import Collection
 from functools import cached_property
 
 from django.db.models import Min, Q, QuerySet
@@ -7,9 +8,10 @@ from django.db.models import Min, Q, QuerySet
 from boucle.during.cases import queries
 from boucle.during.cases.enums import Instruction
 from boucle.during.cases.models import Case
-from boucle.during.crisis.alerts.queries import select_orders_in_force
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps.impact import Impact
+from boucle.during.crisis.instructions import engine
+from boucle.during.crisis.instructions import queries as instructions_queries
+from boucle.during.crisis.instructions.engine import Order, Orders
 from boucle.during.crisis.models import Zone
 from boucle.foundation.core import fast_select, text
 from boucle.foundation.situations.models import Situation
@@ -31,7 +33,8 @@ class Doors:
     def assign(self, case: Case) -> None:
         """An address that nobody could find gets no door: it waits among those to place. The case is not saved."""
         address = case.location
-        case.street = self._find_street(address, is_inside=not case.is_unlocated)
+        is_elsewhere = case.is_unlocated and not _may_share_street(address, case.zone)
+        case.street = "" if is_elsewhere else self._find_street(address, is_inside=not case.is_unlocated)
         case.number = address.number if case.street else 0
         case.door = address.house_key if case.street else ""
 
@@ -68,25 +71,34 @@ class EvacuatedZones:
         self.situation = situation
 
     @cached_property
-    def impacts(self) -> list[Impact]:
-        return [Impact(zone) for zone in select_evacuated_zones(self.situation)]
+    def orders(self) -> Orders:
+        return instructions_queries.load_orders(self.situation)
+
+    @cached_property
+    def own(self) -> list[Order]:
+        leaving = (each for each in self.orders.in_force if each.instruction == Instruction.LEAVE.value)
+        return sorted(
+            (each for each in leaving if each.zone.room_id == self.situation.pk), key=lambda each: each.zone.pk
+        )
 
     @cached_property
     def doors(self) -> Doors:
         return Doors(self.situation)
 
-    def find(self, address: Address, verdict: Verdict = True) -> Zone | None:
-        impacts = self.impacts if address.words or address.pin else ()
-        return next((each.zone for each in impacts if each.contains(address) is verdict), None)
+    def find(self, address: Address, verdict: Verdict = True, dismissed: Collection[str] | None = None) -> Zone | None:
+        if not (address.words or address.pin) or not self.own:
+            return None
+        answer = engine.decide(address, self.orders, dismissed)
+        return next((each.zone for each in self.own if answer.is_inside(each.key) is verdict), None)
 
     def find_possible(self, case: Case) -> Zone | None:
         """Nobody needs to look for the home of those who are in a shelter."""
-        return None if case.origin == "stay" else self.find(case.location, verdict=None)
+        return None if case.origin == "stay" else self.find(case.location, None, case.outside_of)
 
     def place(self, case: Case) -> None:
         """Put a case under the order that holds its address, or else one that may. It is not saved."""
         address = case.location
-        sure = self.find(address)
+        sure = self.find(address, True, case.outside_of)
         possible = None if sure or case.is_evacuating else self.find_possible(case)
         if zone := sure or possible:
             case.zone = zone
@@ -114,11 +126,6 @@ def build_door_key(house: Address) -> str:
     return f"address:{format_house(house, format_street(house.street, house.locality))}"
 
 
-def is_outside_every_order(case: Case) -> bool:
-    zones = {*select_orders_in_force(case.situation), case.zone}
-    return all(Impact(zone).contains(case.location) is False for zone in zones if zone)
-
-
 def select_evacuated_zones(situation: Situation) -> QuerySet[Zone]:
     zones = Zone.objects.filter(room=situation.pk, kind=ZoneKind.EVACUATED, ended_at=None)
     return zones.select_related("room__situation__territory")
@@ -134,6 +141,13 @@ def find_evacuating_situation(place: Territory, address: Address) -> Situation |
         return found[0]
     holders = (each for each in found if EvacuatedZones(each).find(address))
     return next(holders, None) or next((each for each in found if not each.is_closed), None)
+
+
+def _may_share_street(address: Address, zone: Zone | None) -> bool:
+    """A team that is given another street would tell it to leave."""
+    if zone is None or zone.is_drawn:
+        return address.is_in_base
+    return any(each.street_key == address.street_key for each in zone.list_stretches())
 
 
 def _is_house_of_base(case: Case) -> bool:

@@ -3,9 +3,10 @@
 from django.utils.translation import gettext as _
 
 from boucle.before.town.models import Refuge
-from boucle.during.crisis.alerts.queries import find_order_alert, select_orders_in_force
-from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps.areas import build_zone_area
+from boucle.during.crisis.alerts.queries import find_order_alert
+from boucle.during.crisis.instructions import engine
+from boucle.during.crisis.instructions import queries as instructions_queries
+from boucle.during.crisis.instructions.engine import Instruction
 from boucle.during.crisis.models import Room, Shelter
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.exposure import HazardAreas, Place
@@ -45,13 +46,13 @@ def _split_refuges(room: Room) -> tuple[list[Refuge], dict[Refuge, str]]:
     if not refuges:
         return [], {}
     warnings = {
-        ZoneKind.CONFINED: _("Under an order to stay indoors"),
-        ZoneKind.EVACUATED: _("Inside an evacuated zone"),
+        Instruction.LEAVE: _("Inside an evacuated zone"),
+        Instruction.STAY: _("Under an order to stay indoors"),
+        Instruction.READY: _("Under an order to get ready to leave"),
     }
-    ordered: dict[Refuge, str] = {}
-    for zone in select_orders_in_force(room.situation, *warnings).order_by("kind"):  # leaving wins
-        area = build_zone_area(zone)
-        ordered |= {each: warnings[ZoneKind(zone.kind)] for each in refuges if area.contains(each.location)}
+    orders = instructions_queries.load_orders(room.situation)
+    holders = {each: engine.decide(each.location, orders).order for each in refuges}
+    ordered = {each: warnings[order.instruction] for each, order in holders.items() if order}
     return [each for each in refuges if each not in ordered], ordered
 
 

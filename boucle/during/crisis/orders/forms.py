@@ -13,20 +13,26 @@ from boucle.during.crisis.alerts import proposals
 from boucle.during.crisis.alerts.actions.publication import AlertDraft
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.forms import AlertForm
-from boucle.during.crisis.alerts.proposals import RESPONSES
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps import areas as maps_areas
-from boucle.during.crisis.maps.engine import areas, shapes
+from boucle.during.crisis.geometry import areas, shapes
+from boucle.during.crisis.instructions import areas as zone_areas
+from boucle.during.crisis.instructions import engine, responses
+from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.orders import destinations
 from boucle.during.crisis.shelters import queries as shelters_queries
-from boucle.foundation.core import stored_labels
+from boucle.foundation.core import clock, stored_labels
 from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses.areas import Area
 from boucle.foundation.territories.addresses.values import Stretch
 
 NO_SHELTER = "none"
+OPPOSITE_RESPONSES = {
+    ZoneKind.EVACUATED.value: responses.SHELTER,
+    ZoneKind.CONFINED.value: responses.EVACUATE,
+    ZoneKind.READY.value: responses.EVACUATE,
+}
 
 
 class OrderForm(AlertForm):
@@ -35,6 +41,7 @@ class OrderForm(AlertForm):
         choices=[
             (ZoneKind.EVACUATED.value, gettext_lazy("Evacuate")),
             (ZoneKind.CONFINED.value, gettext_lazy("Shelter in place")),
+            (ZoneKind.READY.value, gettext_lazy("Get ready to leave")),
         ],
         initial=ZoneKind.EVACUATED.value,
         widget=forms.RadioSelect,
@@ -48,13 +55,38 @@ class OrderForm(AlertForm):
         super().__init__(*args, place=room.situation.territory, **options)
         self.fields["ready"].label = _("Further instructions")
         self.fields["ready"].required = False
-        if zone is not None:
+        if zone is not None and zone.is_warning:
+            self.set_choices(
+                "kind", [each for each in self.fields["kind"].widget.choices if each[0] != ZoneKind.CONFINED]
+            )
+        elif zone is not None:
             self.initial["kind"] = zone.kind
             self.fields["kind"].disabled = True
         warnings = destinations.list_destinations(room)
         self.shelters = {f"{stored_labels.get_name(each)}-{each.pk}": each for each in warnings}
         self.set_choices("shelter", self.list_shelter_choices(warnings))
         self.fields["shelter"].is_conditional = True  # type: ignore[attr-defined]  # hides “optional”
+
+    @classmethod
+    def build_evacuation(cls, initial: dict[str, Any], *, room: Room, zone: Zone) -> "OrderForm":
+        """Return the form as its page would send it, with only "Evacuate" chosen.
+
+        What staff wrote for those who wait may be wrong for those who leave, so only standard advice is kept.
+        """
+        kept = {name: value for name, value in initial.items() if not name.startswith(("headline", "steps"))}
+        kept["ready"] = [each for each in kept["ready"] if responses.SHELTER not in phrases.list_response_types([each])]
+        shown = cls(initial=kept, room=room, zone=zone)
+        data = {field.name: field.value() for field in shown if field.value() not in (None, "")}
+        data |= {"kind": ZoneKind.EVACUATED.value, "streets": "\n".join(zone.streets if not zone.is_drawn else ())}
+        data["shelter"] = next(iter(shown.fields["shelter"].widget.choices))[0]
+        return cls(data, initial=kept, room=room, zone=zone)
+
+    def list_usual_steps(self) -> list[str]:
+        """The kind of order gives the instruction itself."""
+        usual = phrases.list_usual_steps(self["event"].value() or "")
+        responses_given = {responses.EVACUATE, responses.SHELTER}
+        others = [each for each in usual if responses_given.isdisjoint(phrases.list_response_types([each]))]
+        return [*phrases.FOR_LEAVING, *others]
 
     def list_shelter_choices(self, warnings: dict[Shelter | Refuge, str]) -> list[tuple[str, str]]:
         """A shelter in the hazard's zone comes after "none", so that it is never chosen by default."""
@@ -91,11 +123,12 @@ class OrderForm(AlertForm):
         return super().clean()
 
     def add_order_step(self, data: dict[str, Any]) -> None:
-        response = RESPONSES[data["kind"]]
+        response = responses.BY_KIND[data["kind"]]
+        data["ready"] = [each for each in data["ready"] if each != phrases.GET_READY]  # the kind of order says it
         given = set(phrases.list_response_types(data["ready"]))
-        if (set(RESPONSES.values()) - {response}) & given:
+        if OPPOSITE_RESPONSES[data["kind"]] in given:
             self.add_error("ready", _("An order cannot say both to leave and to stay inside."))
-        elif response not in given:
+        elif response not in given or response == responses.PREPARE:
             data["ready"] = [*phrases.list_order_steps(data["event"], response), *data["ready"]]
 
     def clean_area(self, data: dict[str, Any]) -> None:
@@ -115,8 +148,8 @@ class OrderForm(AlertForm):
         return list(self.initial.get("stretches", ())) if self.zone else super().list_known_streets()
 
     def reject_dropped_streets(self, zone: Zone, streets: list[Stretch]) -> None:
-        kept = maps_areas.drop_corrected(zone.list_stretches(), streets)
-        if dropped := [each.label for each in maps_areas.list_uncovered(kept, by=streets)]:
+        kept = zone_areas.drop_corrected(zone.list_stretches(), streets)
+        if dropped := [each.label for each in zone_areas.list_uncovered(kept, by=streets)]:
             error = _("Keep these streets, or end the order for them first: %(streets)s.")
             self.add_error("streets", error % {"streets": ", ".join(dropped)})
 
@@ -143,7 +176,8 @@ class OrderForm(AlertForm):
         if (shelter := self.get_shelter()) is None:
             return
         area = Area(self.place, tuple(data["streets"]), self.load_shape(data), shapes.MARGIN_METRES)
-        if area.contains(shelter.location):
+        orders = instructions_queries.gather([engine.Order("", engine.Instruction.LEAVE, area, clock.now())])
+        if engine.decide(shelter.location, orders).order:
             self.add_error("shelter", _("%(name)s is inside this area. Choose another.") % {"name": shelter.name})
 
     def name_area(self) -> str:

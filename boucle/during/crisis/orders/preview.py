@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from boucle.during.crisis.alerts import proposals
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.maps import places
-from boucle.during.crisis.maps.drafts import build_zone
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import PublicAlert, Shelter, Zone
 from boucle.during.crisis.shelters.queries import select_exposed
@@ -27,10 +26,10 @@ def build_preview(alert: PublicAlert) -> Preview | None:
     proposal = proposals.get_proposal(alert)
     if proposal is None or alert.type == CapMessageType.CANCEL:
         return None
-    zone = build_zone(alert.room, proposals.build_zone_draft(alert, proposal.kind))
+    [zone] = proposals.list_outcome(alert, proposal)
     zone.pk = alert.zone_id or 0  # the map links to it
     impact = Impact(zone)
-    verdicts = {each: impact.contains(each.location) for each in select_exposed(alert.room)}
+    verdicts = {each: impact.judge(each.location) for each in select_exposed(alert.room)}
     return Preview(
         zone=zone,
         impact=impact,

@@ -5,6 +5,7 @@ The routes of a plain alert's form are here too, because that alert may turn out
 
 from dataclasses import replace
 from typing import Any
+from uuid import uuid5
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
@@ -18,9 +19,9 @@ from boucle.commons.maps.queries import background
 from boucle.during.crisis.alerts import initial_data, proposals, public_map, queries
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.engine import phrases
-from boucle.during.crisis.alerts.proposals import RESPONSES
 from boucle.during.crisis.alerts.views import staff
-from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType
+from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType, ZoneKind
+from boucle.during.crisis.instructions import responses
 from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.maps import follow_up
 from boucle.during.crisis.maps.impact import Impact
@@ -60,7 +61,7 @@ def give_order(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """
     message = initial_data.find_preset_message(ctx.room, request.GET.get("ready", ""))
     initial = initial_data.build_new_initial(ctx.room, message)
-    if request.GET.get("kind") in RESPONSES:
+    if request.GET.get("kind") in responses.BY_KIND:
         initial["kind"] = request.GET["kind"]
     prepared = list(select_ready_areas(ctx.room.situation.territory).values_list("pk", flat=True)[:2])
     if len(prepared) == 1:
@@ -81,6 +82,21 @@ def change_order(request: HttpRequest, ctx: RoomContext, zone_id: int) -> HttpRe
     if zone.ended_at is not None:
         return redirect("crisis:zone", ctx.room.pk, zone.pk)
     return _show_change_form(request, ctx, zone, queries.find_order_alert(zone))
+
+
+@room_view("POST")
+def evacuate_now(request: HttpRequest, ctx: RoomContext, zone_id: int) -> HttpResponseBase:
+    """Turn an order to get ready into the draft of an evacuation, with the same area and advice."""
+    zone = _get_order_or_404(ctx, zone_id)
+    if zone.ended_at is not None or not zone.is_warning:
+        return redirect("crisis:zone", ctx.room.pk, zone.pk)
+    follows = queries.find_order_alert(zone)
+    form = OrderForm.build_evacuation(_build_change_initial(ctx, zone, follows), room=ctx.room, zone=zone)
+    if not form.is_valid():
+        return redirect(reverse("crisis:change_order", args=[ctx.room.pk, zone.pk], query={"kind": ZoneKind.EVACUATED}))
+    draft = replace(form.cleaned_data["draft"], uid=uuid5(follows.uid if follows else zone.uid, "evacuation"))
+    alert = publication.create_alert(room=ctx.room, user=ctx.user, draft=draft, follows=follows)
+    return redirect("crisis:alert", ctx.room.pk, alert.pk)
 
 
 @room_view("GET", "POST")
@@ -112,14 +128,19 @@ def edit_alert(request: HttpRequest, ctx: RoomContext, alert_id: int) -> HttpRes
     return staff.show_edit_form(request, ctx, alert)
 
 
-def _show_change_form(request: HttpRequest, ctx: RoomContext, zone: Zone, follows: PublicAlert | None) -> HttpResponse:
+def _build_change_initial(ctx: RoomContext, zone: Zone, follows: PublicAlert | None) -> dict[str, Any]:
     if follows is None:
-        initial = (
-            initial_data.build_blank_initial(ctx.room) | follow_up.build_alert_initial(Impact(zone)) | {"ready": []}
-        )
-    else:
-        shelter = proposals.Proposal(zone.kind, zone.shelter_id)
-        initial = _build_initial(initial_data.build_update_initial(follows), shelter)
+        return initial_data.build_blank_initial(ctx.room) | follow_up.build_alert_initial(Impact(zone)) | {"ready": []}
+    initial = _build_initial(initial_data.build_update_initial(follows), proposals.Proposal(zone.kind, zone.shelter_id))
+    if zone.is_warning:  # it had no shelter, so the form proposes one
+        del initial["shelter"]
+    return initial
+
+
+def _show_change_form(request: HttpRequest, ctx: RoomContext, zone: Zone, follows: PublicAlert | None) -> HttpResponse:
+    initial = _build_change_initial(ctx, zone, follows)
+    if zone.is_warning and request.GET.get("kind") == ZoneKind.EVACUATED:
+        initial["kind"] = ZoneKind.EVACUATED.value
     return _order_page(
         request,
         ctx,
@@ -150,7 +171,7 @@ def _build_initial(initial: dict[str, Any], proposal: proposals.Proposal) -> dic
         shelter = f"refuge-{proposal.refuge_id}"
     elif proposal.shelter_id:
         shelter = f"shelter-{proposal.shelter_id}"
-    steps = phrases.list_order_steps(initial["event"], RESPONSES[proposal.kind])
+    steps = phrases.list_order_steps(initial["event"], responses.BY_KIND[proposal.kind])
     ready = [each for each in initial["ready"] if each not in steps]
     return initial_data.without_shelters(initial) | {"kind": proposal.kind, "shelter": shelter, "ready": ready}
 

@@ -9,17 +9,21 @@ from boucle.during.cases.enums import CaseKind, CaseStatus
 from boucle.during.cases.losses import Losses
 from boucle.during.cases.models import Case
 from boucle.during.cases.queries import match_group, select_history
-from boucle.during.crisis.alerts.display import AlertText, build_alert_texts
-from boucle.during.crisis.alerts.queries import find_order_alert, select_orders_in_force
-from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps.impact import Impact
-from boucle.during.crisis.models import PublicAlert, Shelter, Stay
+from boucle.during.crisis.alerts import translations
+from boucle.during.crisis.alerts.display import AlertText, build_alert_text
+from boucle.during.crisis.alerts.engine import phrases
+from boucle.during.crisis.alerts.engine.own_messages import OwnMessage
+from boucle.during.crisis.alerts.queries import find_order_alert, get_zone, says_to_stay
+from boucle.during.crisis.alerts.wording import Wording
+from boucle.during.crisis.instructions import queries as instructions_queries
+from boucle.during.crisis.instructions.engine import NO_ORDER, Answer, Instruction
+from boucle.during.crisis.models import AlertCall, AlertSubscriber, PublicAlert, Shelter, Stay
 from boucle.during.crisis.people.queries import select_alert_calls
 from boucle.during.crisis.shelters.queries import list_available, select_confined_cases
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.callees import read_case, select_callees
 from boucle.during.mutual_aid.queries.needs import select_open_needs
-from boucle.foundation.core import person_names, phones
+from boucle.foundation.core import params, person_names, phones
 from boucle.foundation.core.person_names import Name
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -33,18 +37,27 @@ def describe_calls(case: Case) -> dict[str, Any]:
     callee = running.order_by("-pk").first()
     awaited = select_alert_calls().filter(match_group(case, "case__"))
     calls = list(awaited.select_related("alert", "subscriber").order_by("-alert"))
-    to_read = dict.fromkeys([*_list_confinement_alerts(case), *(call.alert for call in calls)])
-    languages = {call.subscriber.language for call in calls}
+    answer = instructions_queries.decide_case(case, instructions_queries.load_orders(case.situation, has_alerts=True))
+    if not (case.address or case.lat or case.is_evacuating or calls):  # nobody has said where they live
+        answer = NO_ORDER
     has_left = case.kind == CaseKind.PERSON and case.evacuated > 0
-    order = case.zone if case.is_evacuating and not has_left else None
+    must_leave = answer.instruction == Instruction.LEAVE
+    order = answer.order.zone if answer.order and must_leave and not has_left else None
+    languages = _list_languages(case, calls)
+    to_say_in = languages[1:] if order else languages  # an order to leave has its own script
+    plain = dict.fromkeys(call.alert for call in calls if get_zone(call.alert) is None)
+    awaits_order = any(call.alert not in plain for call in calls)
+    to_read = [each for each in plain if not (must_leave and says_to_stay(each))]
     return {
         **(_describe_obstacles(case) if case.instruction else {}),
         "callee": read_case(callee) if callee else None,
+        "instruction": answer.instruction,
+        "messages_to_say": [] if has_left else _write_answer(case, answer, to_say_in, awaits_call=awaits_order),
         "alerts": [text for alert in to_read for text in _list_texts(alert, languages)],
         "awaits_alert": bool(calls),
         "order": order,
         "order_shelters": sorted(list_available(order.room), key=lambda each: each != order.shelter) if order else [],
-        "is_return_to_tell": case.is_lifted and not case.is_displaced and not _is_back_home(case),
+        "is_return_to_tell": case.is_lifted and not answer.orders and not case.is_displaced and not _is_back_home(case),
         "is_unchecked": case.contact_id is not None and case.source in engine.SELF_DECLARED,
     }
 
@@ -61,17 +74,28 @@ def _describe_obstacles(case: Case) -> dict[str, Any]:
     }
 
 
-def _list_confinement_alerts(case: Case) -> list[PublicAlert]:
-    """Return the alerts of the orders to stay in that may cover the case's address."""
-    zones = select_orders_in_force(case.situation, ZoneKind.CONFINED)
-    covering = (zone for zone in zones if Impact(zone).contains(case.location) is not False)
-    return list(filter(None, map(find_order_alert, covering)))
+def _list_languages(case: Case, calls: list[AlertCall]) -> list[str]:
+    """Return the site's language, then those that the household chose."""
+    main = phrases.list_languages(case.situation.territory.country)[0][0]
+    chosen = [call.subscriber.language for call in calls]
+    if case.origin == "subscriber":
+        own = AlertSubscriber.objects.filter(pk=params.parse_int(case.key.removeprefix("subscriber:"), 0))
+        chosen += own.values_list("language", flat=True)
+    return list(dict.fromkeys([main, *chosen]))
 
 
-def _list_texts(alert: PublicAlert, languages: set[str]) -> list[AlertText]:
-    """Return the alert's main text, then its translations into the languages that the subscribers chose."""
-    main, *others = build_alert_texts(alert)
-    return [main, *(each for each in others if each.language in languages)]
+def _write_answer(case: Case, answer: Answer, languages: list[str], *, awaits_call: bool) -> list[OwnMessage]:
+    """The script has its own words for the return of those who were told to leave."""
+    if not (answer.orders or (awaits_call and not case.is_lifted)):
+        return []
+    spoken_of = answer.orders or tuple(filter(None, [answer.ended]))
+    alerts = {each.key: find_order_alert(each.zone) for each in spoken_of if each.zone}
+    wording = Wording({key: alert for key, alert in alerts.items() if alert})
+    return [wording.write(answer, [case.location], language) for language in languages]
+
+
+def _list_texts(alert: PublicAlert, languages: list[str]) -> list[AlertText]:
+    return [build_alert_text(alert, translations.complete(alert, language)) for language in languages]
 
 
 def _is_back_home(case: Case) -> bool:

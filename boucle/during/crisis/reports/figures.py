@@ -146,8 +146,11 @@ def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
 
 def _list_state_cells(tally: cases_tally.Tally) -> dict[str, tuple[Any, group_queries.Cell]]:
     """Return, by name, the label and the count of the listed people, and of the six states that add up to them."""
+    apart = (
+        {"unsure": (_("Addresses to check, counted apart"), group_queries.Cell(tally.unsure))} if tally.unsure else {}
+    )
     if not tally.total:
-        return {}
+        return apart
     cells: dict[str, tuple[Any, group_queries.Cell]] = {
         "listed": (_("People listed"), group_queries.Cell(tally.total, qualify_total(tally)))
     }
@@ -162,7 +165,7 @@ def _list_state_cells(tally: cases_tally.Tally) -> dict[str, tuple[Any, group_qu
         cells["repeated"] = (_("Of those listed, perhaps counted twice"), group_queries.Cell(tally.repeated))
     if tally.shared:
         cells["shared"] = (_("Of those listed, also counted in another crisis"), group_queries.Cell(tally.shared))
-    return cells
+    return cells | apart
 
 
 def _build_tally_figures(room: Room) -> Iterator[Figure]:

@@ -10,7 +10,7 @@ from boucle.before.plans.models import Scenario
 from boucle.before.town.exposure.queries import select_zones
 from boucle.before.town.models import Refuge
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps.areas import build_zone_area
+from boucle.during.crisis.instructions.areas import build_zone_area
 from boucle.during.crisis.models import Room, Shelter
 from boucle.foundation.core.text import fold
 from boucle.foundation.situations.enums import Hazard
@@ -51,5 +51,6 @@ class HazardAreas:
         name = fold(situation.name.replace(situation.territory.name, ""))
         own = {each.value for each in Hazard if fold(str(each.label)) in name}
         own.update(Scenario.objects.filter(activations__situation=situation).values_list("hazard", flat=True))
+        own.add(situation.hazard)
         own.discard("")
         return own and own.union(self.room.zones.values_list("hazard", flat=True))

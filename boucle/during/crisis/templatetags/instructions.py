@@ -5,7 +5,8 @@ from collections.abc import Iterable, Sequence
 from django import template
 
 from boucle.during.crisis.alerts import banner, display, initial_data, public_orders
-from boucle.during.crisis.alerts.engine import phrases, responses
+from boucle.during.crisis.alerts.engine import phrases
+from boucle.during.crisis.instructions import responses
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 

@@ -77,7 +77,7 @@ def list_evacuated_offers(listed: Sequence[offers.Offer], is_played: bool) -> li
     else:
         zones = zones.filter(room__situation__nature__in=PUBLIC_NATURES)
     impacts = [Impact(zone) for zone in zones.select_related("room__situation__territory")]
-    return [refuge for refuge in refuges if any(each.contains(refuge.location) for each in impacts)]
+    return [refuge for refuge in refuges if any(each.judge(refuge.location) for each in impacts)]
 
 
 @register.inclusion_tag("crisis/neighbour_sites/loans.html")

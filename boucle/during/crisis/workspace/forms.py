@@ -13,6 +13,8 @@ from boucle.before.plans.activation.forms import NATURE_CHOICES
 from boucle.before.plans.models import Scenario
 from boucle.before.town.records.numbers import find_hall_number
 from boucle.commons.moderation.forms import CloseForm, IdSetField
+from boucle.during.crisis.alerts import initial_data
+from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.open_items.duplicate_crises import select_mergeable
 from boucle.during.crisis.workspace.actions.closure import ClosingChoices
 from boucle.during.crisis.workspace.actions.start import CrisisDraft
@@ -21,14 +23,24 @@ from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.fields import DateTimeField, LineField, PhoneField
 from boucle.foundation.core.form_keys import FormKeyField
+from boucle.foundation.core.text import fold
 from boucle.foundation.situations import queries as situations_queries
-from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.enums import Hazard, Nature
 from boucle.foundation.situations.models import Situation, Template
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 MAX_COMMUNE_CHECKBOXES = 80
 MAX_START_DELAY = timedelta(days=7)
+HAZARD_PREFIX = "hazard-"
+TEMPLATE_HAZARDS: dict[str, str] = {
+    "coupures-electricite": Hazard.SHEDDING,
+    "confinement-sanitaire": Hazard.HEALTH,
+    "inondation": Hazard.FLOOD,
+    "canicule": Hazard.HEAT,
+    "tempete-hiver": Hazard.STORM,
+    "accident-industriel": Hazard.INDUSTRY,
+}
 OTHER = "other"
 
 
@@ -128,6 +140,7 @@ class StartForm(forms.Form):
                 continue  # skip it: a listed scenario already uses this template
             group = event.plan.name if isinstance(event, Scenario) else _("Without a scenario")
             groups.setdefault(group, []).append((key, str(event)))
+        groups.setdefault(_("Without a scenario"), []).extend(_list_other_hazards(scenarios, templates))
         self.set_choices("event", [("", "—"), *groups.items(), (OTHER, _("Something else"))])
         self.set_choices("nature", [(each, NATURE_CHOICES[each]) for each in (Nature.REAL, Nature.EXERCISE)])
         field = self.fields["communes"]
@@ -158,15 +171,39 @@ class StartForm(forms.Form):
         data = self.cleaned_data
         event = self.events.get(self.cleaned_data["event"])
         place = event.plan.territory if isinstance(event, Scenario) else self.territory
-        default_name = situations_queries.build_default_name(event or gettext_lazy("Crisis"), place)
+        hazard = _find_hazard(data["event"], event)
+        label = (
+            phrases.get_event_label(hazard, initial_data.get_preset_language()) if hazard else gettext_lazy("Crisis")
+        )
+        default_name = situations_queries.build_default_name(event or label, place)
         return CrisisDraft(
             name=data["name"] or default_name,
             nature=data["nature"],
             form_key=data["form_key"],
             scenario=event if isinstance(event, Scenario) else None,
             template=event if isinstance(event, Template) else None,
+            hazard=hazard,
             communes=list(data.get("communes", ())),
             starts_at=data["starts_at"],
             phone=data.get("phone", ""),
             distinct_from=data["distinct_from"],
         )
+
+
+def _list_other_hazards(scenarios: list[Scenario], templates: list[Template]) -> list[tuple[str, str]]:
+    """Return the choice of each hazard that no scenario or template stands for."""
+    offered = {Hazard.OTHER.value, *(each.hazard for each in scenarios)}
+    offered |= {TEMPLATE_HAZARDS.get(each.slug, "") for each in templates}
+    language = initial_data.get_preset_language()
+    choices = [
+        (HAZARD_PREFIX + each, phrases.get_event_label(each, language)) for each in Hazard.values if each not in offered
+    ]
+    return sorted(choices, key=lambda each: fold(each[1]))
+
+
+def _find_hazard(choice: str, event: Scenario | Template | None) -> str:
+    if isinstance(event, Scenario):
+        return str(event.hazard)
+    if event is None:
+        return choice.removeprefix(HAZARD_PREFIX) if choice.startswith(HAZARD_PREFIX) else ""
+    return TEMPLATE_HAZARDS.get(event.slug, "")

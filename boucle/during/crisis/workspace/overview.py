@@ -9,8 +9,8 @@ from django.db.models import Count, Exists, QuerySet
 from django.urls import reverse
 from django.utils.translation import ngettext
 
-from boucle.during.crisis.alerts.queries import SENT_SUCCESSORS
 from boucle.during.crisis.enums import CapMessageType, VerificationLevel
+from boucle.during.crisis.instructions.queries import SENT_SUCCESSORS
 from boucle.during.crisis.models import Check, LogEntry, PublicAlert, Room
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.enums import TaskStatus

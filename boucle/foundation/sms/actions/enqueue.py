@@ -1,11 +1,14 @@
 """Queue SMS in the caller's transaction, for the worker to send. Also cancel, expire and purge them."""
 
 import json
-from collections.abc import Collection
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime, timedelta
+from typing import Any
 
+import orjson
 from django.db import connection, transaction
-from django.db.models import QuerySet
+from django.db.models import CharField, QuerySet, Value
+from django.db.models.functions import Cast, Concat
 
 from boucle.foundation.core import clock, fast_select, sms, wakeup
 from boucle.foundation.sms import backends, events, links, queries
@@ -17,6 +20,12 @@ DEFAULT_VALIDITY = timedelta(days=1)
 RETENTION = timedelta(days=30)
 # Numbers are passed as one JSON array: a statement with thousands of parameters is slow to parse, and stays in memory.
 NUMBERS_SQL = {"sqlite": "json_each(%s)", "postgresql": "json_array_elements_text(%s::json)"}
+ROWS_SQL = {"sqlite": "json_each(%s)", "postgresql": "json_array_elements(%s::json)"}
+CELLS_SQL = {
+    "sqlite": "json_extract(value, '$[0]'), json_extract(value, '$[1]'), json_extract(value, '$[2]')",
+    "postgresql": "value ->> 0, value ->> 1, (value ->> 2)::integer",
+}
+OWN_COLUMNS = ("number", "text", "segments")
 
 
 def prepare_text(text: str, territory: Territory | None) -> str:
@@ -46,19 +55,37 @@ def enqueue_many(
     number has replied STOP, its SMS is saved as failed instead of being sent. Set `ignores_opt_out` to send a code that
     the number's owner asked for.
     """
-    text = prepare_text(text, territory)
+    texts = dict.fromkeys(numbers, text)
+    options: dict[str, Any] = {"priority": priority, "expires_at": expires_at, "ignores_opt_out": ignores_opt_out}
+    enqueue_each(batch=batch, texts=texts, territory=territory, **options)
+
+
+@transaction.atomic(savepoint=False)
+def enqueue_each(
+    *,
+    batch: str,
+    texts: Mapping[str, str],
+    territory: Territory | None,
+    priority: Priority = Priority.BULK,
+    expires_at: datetime | None = None,
+    ignores_opt_out: bool = False,
+) -> None:
+    """Like `enqueue_many`, with a text for each number."""
+    prepared = {text: prepare_text(text, territory) for text in set(texts.values())}
+    segments = {text: sms.measure_message(each).texts for text, each in prepared.items()}
     now = clock.now()
-    opted_out = set() if ignores_opt_out or not numbers else _find_opted_out(numbers)
+    opted_out = set() if ignores_opt_out or not texts else _find_opted_out(texts)
     shared = {
         "batch": batch,
-        "segments": sms.measure_message(text).texts,
         "priority": priority,
         "territory": territory,
         "created_at": now,
         "expires_at": expires_at or now + DEFAULT_VALIDITY,
     }
-    _insert_copies(OutgoingSms(**shared, text=text, next_at=now), [each for each in numbers if each not in opted_out])
-    _insert_copies(OutgoingSms(**shared, status=Status.FAILED, error=ErrorType.OPTED_OUT), opted_out)
+    rows = [(number, prepared[text], segments[text]) for number, text in texts.items() if number not in opted_out]
+    _insert_copies(OutgoingSms(**shared, next_at=now), rows)
+    refused = [(number, "", segments[texts[number]]) for number in opted_out]
+    _insert_copies(OutgoingSms(**shared, status=Status.FAILED, error=ErrorType.OPTED_OUT), refused)
     wakeup.wake_workers()
 
 
@@ -73,21 +100,24 @@ def _find_opted_out(numbers: Collection[str]) -> set[str]:
     return {each.number for each in fast_select.select(OptOut, condition, json.dumps(list(numbers)))}
 
 
-def _insert_copies(template: OutgoingSms, numbers: Collection[str]) -> None:
-    """Insert one copy of a message per number. It uses raw SQL, because `bulk_create` takes ten times as long.
+def _insert_copies(template: OutgoingSms, rows: Sequence[tuple[str, str, int]]) -> None:
+    """Insert a copy of a message for each row of `OWN_COLUMNS`. It uses raw SQL, as `bulk_create` is ten times slower.
 
     It is one statement: `executemany` would wait for the GIL after each row, while it holds the write lock.
     """
-    if not numbers:
+    if not rows:
         return
-    fields = [field for field in OutgoingSms._meta.concrete_fields if field.name not in ("id", "number")]
+    fields = [field for field in OutgoingSms._meta.concrete_fields if field.name not in ("id", *OWN_COLUMNS)]
     values = [field.get_db_prep_save(getattr(template, field.attname), connection) for field in fields]
-    columns = ", ".join(connection.ops.quote_name(name) for name in ["number", *(str(each.column) for each in fields)])
+    columns = ", ".join(
+        connection.ops.quote_name(name) for name in [*OWN_COLUMNS, *(str(each.column) for each in fields)]
+    )
     shared = ", ".join(["%s"] * len(fields))
-    select = f"SELECT value, {shared} FROM {NUMBERS_SQL[connection.vendor]} WHERE true"  # SQLite needs the WHERE
+    own = CELLS_SQL[connection.vendor]
+    select = f"SELECT {own}, {shared} FROM {ROWS_SQL[connection.vendor]} WHERE true"  # SQLite needs the WHERE
     sql = f"INSERT INTO {OutgoingSms._meta.db_table} ({columns}) {select} ON CONFLICT DO NOTHING"
     with connection.cursor() as cursor:
-        cursor.execute(sql, [*values, json.dumps(list(numbers))])
+        cursor.execute(sql, [*values, orjson.dumps(rows).decode()])
 
 
 def enqueue_sms(
@@ -115,6 +145,12 @@ def enqueue_sms(
 
 def fail_queued(messages: QuerySet[OutgoingSms], error: ErrorType) -> int:
     return messages.filter(status=Status.QUEUED).update(status=Status.FAILED, error=error, next_at=None, text="")
+
+
+def set_aside(messages: QuerySet[OutgoingSms]) -> None:
+    """Take messages out of their batch, which may then write to their numbers again. Those that wait are cancelled."""
+    fail_queued(messages, ErrorType.EXPIRED)
+    messages.update(text="", batch=Concat("batch", Value(":"), Cast("pk", CharField())))
 
 
 def cancel_batch(*, batch: str) -> int:

@@ -1,7 +1,7 @@
 """An area, and the one test of whether an address is inside it."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import compress
@@ -48,11 +48,20 @@ class Area:
             return self._is_in_streets(address)
         return True if address.commune or not self._limit_codes else None
 
-    def surely_contains(self, address: Address) -> bool:
-        """For where being inside withholds a message: neither a guess nor a street's centre is enough."""
-        has_own_point = address.precision == Precision.HOUSE or address.pin is not None
-        is_precise = has_own_point if self.drawing is not None else not address.is_guess
-        return is_precise and bool(self.contains(address))
+    def contains_by_name(self, address: Address) -> Verdict:
+        """Judge an address whose street is known to exist, although no base has it.
+
+        A row that adds words to its name, such as `bas de la rue Haute`, may still hold it.
+        """
+        words = set(address.street_key.split())
+        rivals = (each for each in self._vague if _may_share_commune(each, address))
+        is_in_longer_name = any(words < set(each.street_key.split()) for each in rivals)
+        return combine(
+            [*(_holds(each, address) for each in self._named(address)), None if is_in_longer_name else False]
+        )
+
+    def names_street(self, address: Address) -> bool:
+        return any(_may_share_commune(each, address) for each in self._named(address))
 
     def match_far_houses(self, path: str = "") -> Q:
         """Match stored addresses for which `contains` is sure to be False, so that a large town's are not all read."""
@@ -64,8 +73,10 @@ class Area:
             return Q(pk__in=[])
         return _match_houses(path) & ~Q((f"{path}address_parts__street_key__in", list(self._by_key)))
 
-    def judge_rows(self, rows: QuerySet[Any], column: str) -> Iterator[tuple[Any, Verdict]]:
-        """Yield a column and the verdict of `contains` for many stored addresses. Far houses may be left out."""
+    def judge_rows(
+        self, rows: QuerySet[Any], column: str, judge: Callable[[Address], Verdict]
+    ) -> Iterator[tuple[Any, Verdict]]:
+        """Yield a column and a verdict for many stored addresses. `judge` gets those whose point does not tell."""
         if self.drawing is not None and not self.limits:
             houses = list(rows.filter(_match_unpinned_houses()).values_list(column, "lon", "lat"))
             are_inside = shapely.contains_xy(self.outline, [each[1] for each in houses], [each[2] for each in houses])
@@ -77,7 +88,7 @@ class Area:
         for value, *columns in rows.values_list(
             column, rows.model.TERRITORY_PATHS[0], rows.model.WORDS, *stored.COLUMNS
         ):
-            yield value, self.contains(readers.load(*columns))
+            yield value, judge(readers.load(*columns))
 
     @cached_property
     def outline(self) -> Any:

@@ -1,24 +1,18 @@
-"""The form fields for an address and for a list of streets. Both suggest the base's streets, and ask when in doubt."""
+"""The form field for an address. It suggests the base's streets, and asks when in doubt."""
 
-import re
-import zlib
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
-from boucle.foundation.core import text
-from boucle.foundation.core.fields import LineField, TextField, textarea
-from boucle.foundation.territories.addresses import geocoder, parts, reader, street_lines
-from boucle.foundation.territories.addresses.values import Address, Stretch
+from boucle.foundation.core.fields import LineField
+from boucle.foundation.territories.addresses import geocoder, parts, reader
+from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.models import Territory
 
 KEEP_AS_TYPED = "-"
-MAX_STREETS = 200
 
 
 class SuggestingField(forms.BoundField):
@@ -106,60 +100,3 @@ class AddressForm(AddressMixin, forms.Form):
         for name, field in self.fields.items():
             if isinstance(field, AddressField):
                 self.cleaned_data["location"] = self.read_address(name, self.address_territory)
-
-
-class StreetsField(TextField):
-    bound_field_class = SuggestingField
-    extra_template = "territories/streets_field.html"
-
-    def __init__(self) -> None:
-        super().__init__(
-            label=gettext_lazy("Streets, one per line"),
-            help_text=gettext_lazy("For part of a street, add “even side”, “odd side” or “from 2 to 20”."),
-            max_length=4000,
-            required=False,
-            widget=textarea(3),
-        )
-
-
-@dataclass(frozen=True)
-class Question:
-    name: str  # of its radio buttons; made from the line, so that an answer never applies to another
-    reading: street_lines.Reading
-    answer: str
-
-    @property
-    def choice(self) -> Stretch | None:
-        if self.answer == KEEP_AS_TYPED:
-            return self.reading.stretch
-        return next((each for each in self.reading.candidates if each.label == self.answer), None)
-
-
-class StreetsMixin(forms.BaseForm):
-    address_territory: Territory
-    street_questions: Sequence[Question] = ()
-
-    def read_streets(
-        self, typed: str, *, limits: Sequence[Territory] = (), known: Iterable[Stretch] = (), may_ask: bool = True
-    ) -> list[Stretch]:
-        """Read the lines of the field `streets`. The `known` ones keep the meaning that they were given."""
-        settled = {each.label: each for each in known}
-        lines_reader = street_lines.LineReader(self.address_territory, limits)
-        lines = []
-        for line in map(text.clean_line, re.split(r"[\n;]", typed)):
-            lines += [line] if line in settled else lines_reader.split(line)
-        if len(lines) > MAX_STREETS:
-            self.add_error("streets", _("Enter %(limit)d streets at most, or draw the area.") % {"limit": MAX_STREETS})
-            return []
-        found = [settled.get(line) or self._settle(lines_reader.read(line), may_ask) for line in dict.fromkeys(lines)]
-        if not all(each.choice for each in self.street_questions):
-            self.add_error("streets", _("We are not sure of every street: choose below."))
-        return list(dict.fromkeys(found))
-
-    def _settle(self, reading: street_lines.Reading, may_ask: bool) -> Stretch:
-        if not (reading.is_doubtful and may_ask):
-            return reading.stretch
-        name = f"street_{zlib.crc32(reading.stretch.label.encode())}"
-        question = Question(name, reading, self.data.get(name, ""))
-        self.street_questions = [*self.street_questions, question]
-        return question.choice or reading.stretch

@@ -43,6 +43,7 @@ class Parts(NamedTuple):
     before: tuple[str, ...] = ()  # such as a venue's name
     after: tuple[str, ...] = ()  # such as a hamlet, a commune or directions
     is_number_first: bool = False
+    touching: str = ""  # the words that run into the number, on the side away from its street
 
 
 def split_address(words: str, country: str) -> Parts:
@@ -124,10 +125,16 @@ def _split_at_number(found: re.Match[str], country: str) -> Parts:
         before=tuple(before),
         after=tuple(after),
         is_number_first=is_number_first,
+        touching=_find_touching(left, right, is_number_first=is_number_first),
     )
     if found["box"] or (country == "BE" and found["link"] in ("/", "b", "B")):
         return parts._replace(unit=f"bte {found['box'] or found['second']}")
     return parts._replace(other_number=int(found["second"] or 0))
+
+
+def _find_touching(left: str, right: str, *, is_number_first: bool) -> str:
+    words = SEPARATOR.split(left)[-1] if is_number_first else SEPARATOR.split(right)[0]
+    return "".join(_list_segments(words))
 
 
 def _is_suffix(letter: re.Match[str], *, is_after_street: bool) -> bool:

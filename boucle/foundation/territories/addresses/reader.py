@@ -75,7 +75,10 @@ class Reader:
         if street.is_elsewhere:
             return unknown
         candidates = _list_candidates(parts, street)
-        if len(candidates) == 1 and _is_sure(street, candidates[0]):
+        is_sure = len(candidates) == 1 and _is_sure(street, candidates[0])
+        if parts.touching and not communes.get_directory(self.territory).is_place(parts.touching):
+            candidates = _drop_repeated(map(_drop_number, candidates))
+        if is_sure:
             return candidates[0]._replace(words=words, unit=parts.unit)
         return unknown._replace(
             precision=Precision.SEVERAL.value,
@@ -190,6 +193,12 @@ def _is_sure(street: NamedStreet, candidate: Address) -> bool:
     is_borne_out = street.meaning.is_exact or candidate.precision == Precision.HOUSE or not candidate.number
     has_no_namesake = street.has_locality or communes.has_all_addresses(street.place)
     return street.meaning.is_sure and is_borne_out and has_no_namesake
+
+
+def _drop_number(house: Address) -> Address:
+    """The 3 of `lot 3` or `3e maison` may be no house's. Its point stays, as the best guess for a map."""
+    precision = Precision.STREET.value if house.precision == Precision.HOUSE else house.precision
+    return house._replace(precision=precision, number=0, suffix="")
 
 
 def _build_written(parts: Parts, street: NamedStreet) -> Address:

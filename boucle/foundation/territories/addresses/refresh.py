@@ -28,8 +28,8 @@ def finish_upgrade(*, on_progress: progress.Callback | None = None, **kwargs: An
 
 
 def read_missing(on_progress: progress.Callback = progress.ignore) -> None:
-    """Give their keys to the rows that have none. It can be run again after a crash."""
-    _Refresh(on_progress).run(Q(address_parts__isnull=True))
+    """Read the rows that have no keys, or that a migration marked as outdated. It can be run again after a crash."""
+    _Refresh(on_progress).run(Q(address_parts__isnull=True) | Q(address_parts__checksum=stored.OUTDATED))
     events.addresses_upgraded.send(Territory)
 
 

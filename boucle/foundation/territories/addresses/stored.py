@@ -13,6 +13,7 @@ from boucle.foundation.territories.addresses.values import Address, Precision, l
 from boucle.foundation.territories.models import Territory
 
 COLUMNS = ("address_parts", "lat", "lon")  # personal data wherever the words are
+OUTDATED = -1  # a checksum that fits no words
 
 
 class Addressed(models.Model):

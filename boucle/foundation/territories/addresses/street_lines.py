@@ -1,4 +1,4 @@
-"""Read the streets of an order or of an alert, each with an optional side and range of numbers."""
+"""Read a line that names a street, with its side or its numbers. Words that were not understood are given back."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -6,37 +6,40 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from boucle.foundation.core import text
-from boucle.foundation.territories.addresses import communes, coverage, geocoder, house_numbers, parts, reader, tokens
-from boucle.foundation.territories.addresses.values import MAX_NUMBER, Side, Stretch
+from boucle.foundation.territories.addresses import (
+    communes,
+    coverage,
+    extents,
+    geocoder,
+    house_numbers,
+    parts,
+    reader,
+    tokens,
+)
+from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.models import Territory
 
 Line = str | Stretch  # as it was typed, or already read
-# Where a street's name may end. Any other word is taken as part of the name, so that it is not dropped unseen.
-QUALIFIER = re.compile(
-    r" ?[,(:]| [-–] | (?=(?:(?:du )?c[oô]t[eé]s?|(?:im)?paire?s?|num[eé]ros?|n[°º]?o?s?|entre|jusqu\w?|depuis"
-    r"|sauf|partie|en (?:totalit[eé]|entier|partie)|[aà] (?:hauteur|partir)|au niveau|between|from|even|odd)\b|n[°º]"
-    r"|(?:d[ue] )?(?:n[°º] ?)?\d+ ?(?:-|à|au?|to) ?(?:n[°º] ?)?\d)",
-    re.IGNORECASE,
-)
-LEADING_RANGE = re.compile(r"(?:du )?\d+ ?(?:-|à|au?) ?\d+,? ", re.IGNORECASE)
-JOINT = re.compile(r"(, ?| [-–/+&] | et (?:la |le |l['’])?)(?![^(]*\))", re.IGNORECASE)
-OPEN_INTERVAL = re.compile(r"\bentre\b(?!.* et )", re.IGNORECASE)
-BRACKETS = re.compile(r" ?\(([^()]*)\)")
-# After one of these, a street only says where another ends.
-LIMIT_WORDS = frozenset("entre jusqu depuis a au sauf hors angle cote between from to except".split())
-SIDES = dict.fromkeys("pair pairs paire paires even".split(), Side.EVEN)
-SIDES |= dict.fromkeys("impair impairs impaire impaires odd".split(), Side.ODD)
-FILLERS = frozenset(
-    "cote cotes du de des le les n no nos numero numeros seulement uniquement side numbers only bis ter".split()
-)
-CLOSED_RANGE = re.compile(r"(?:from )?(\d{1,5}) (?:a|au|to|jusqu au) (\d{1,5})|entre (\d{1,5}) et (\d{1,5})")
-OPEN_RANGE = re.compile(r"(?:a partir|from) (?P<first>\d{1,5})|jusqu au (?P<last>\d{1,5})")
+PUNCTUATION = re.compile(r" ?[,(:]|(?<=\d)\. | [-–/] ")
+LIST_SEPARATOR = re.compile(r"(, ?| [-–/+&] | et )(?![^(]*\))", re.IGNORECASE)
+LEADING_NUMBER = re.compile(r"(?:n[°º] ?)?([1-9]\d{0,4}),? (?=\D)", re.IGNORECASE)
+LONE_NUMBER = re.compile(r",? (?:n[°º] ?)?([1-9]\d{0,2})", re.IGNORECASE)
+# With no base to say where a name ends, these words are only a reason to ask.
+UNLIKELY_IN_NAME = re.compile(r" (?:sauf|hors|entre|jusqu\w?|depuis|ainsi|(?:im)?paire?s?|between|except)\b", re.I)
 
 
 class Reading(NamedTuple):
     stretch: Stretch  # what the line covers if its author keeps it
-    is_doubtful: bool = False
+    is_doubtful: bool = False  # about which street it is
     candidates: Sequence[Stretch] = ()
+    unread: str = ""  # with such words, the whole street counts
+    places: Sequence[str] = ()  # the commune or the hamlet that it names
+
+
+class Cut(NamedTuple):
+    name: str
+    rest: str  # what came before and after it
+    house: int = 0
 
 
 def read_stretches(lines: Iterable[Line], territory: Territory, limits: Sequence[Territory] = ()) -> list[Stretch]:
@@ -47,7 +50,7 @@ def read_stretches(lines: Iterable[Line], territory: Territory, limits: Sequence
 
 def cut_qualifiers(line: str) -> str:
     """Return the street's name in a line of which nothing was stored, such as a notice's."""
-    return line[: min(_list_name_ends(line), default=len(line))]
+    return line[: _guess_name_end(line)]
 
 
 class LineReader:
@@ -59,48 +62,32 @@ class LineReader:
         self.reader = reader.Reader(self.territory)
 
     def split(self, line: str) -> list[str]:
-        """Cut a line that names several streets. A commune or a hamlet that heads it follows each of them."""
+        """Cut a list of streets, but only before one that is understood whole. A place that heads it follows each."""
         heading, _colon, streets = (each.strip() for each in line.partition(":"))
         if tokens.names_street(streets) and communes.get_directory(self.territory).is_place(heading):
             return [f"{each} ({heading})" for each in self.split(streets)]
-        added = filter(None, map(_find_added_street, BRACKETS.findall(line)))
-        rest = BRACKETS.sub(lambda found: "" if _find_added_street(found[1]) else found[0], line)
-        return [each for part in (rest, *added) for each in self._split_at_joints(part)]
-
-    def _split_at_joints(self, line: str) -> list[str]:
-        first, *rest = JOINT.split(line)
+        first, *rest = LIST_SEPARATOR.split(line)
         lines = [first]
-        for joint, piece in zip(rest[::2], rest[1::2], strict=True):
-            if self._starts_a_street(lines[-1], joint, piece):
+        for separator, piece in zip(rest[::2], rest[1::2], strict=True):
+            if self._starts_a_line(lines[-1], separator, piece):
                 lines.append(piece)
             else:
-                lines[-1] += joint + piece
+                lines[-1] += separator + piece
         return [each.strip(" ,") for each in lines if any(map(str.isalpha, each))]
 
     def read(self, line: str) -> Reading:
         line = line[: parts.MAX_LENGTH]
-        name, qualifiers = self._cut_name(line)
-        written = self._split_name(name, qualifiers)
-        street = self.reader.find_street(written)
+        cut = self._cut(line)
+        segments = tuple(map(_drop_postal_code, parts.SEPARATOR.split(extents.spell_dashes(cut.rest))))
+        street = self.reader.find_street(parts.Parts(cut.name, after=segments))
         code = communes.get_code(street.place)
-        typed = name if written.number and not written.is_number_first else street.name  # `RN 7` is not `RN 86`
-        stretch = Stretch(line, typed, tokens.build_street_key(typed), (code,) if code else self.codes)
-        stretch = _narrow(stretch, self._drop_places(qualifiers, street))
-        if not geocoder.has_addresses(street.place):
-            return Reading(stretch)
-        matches = self._keep_in_limits(street.meaning.streets, street)
-        if not (matches and street.meaning.is_sure) or self._hides_a_street(name, matches[0]):
-            resembling = self._keep_in_limits(self.reader.list_resembling(written), street)
-            return Reading(stretch, is_doubtful=True, candidates=self._list_choices(stretch, resembling, qualifiers))
-        found = _choose(stretch, matches)
-        if not street.meaning.is_exact:
-            found = replace(found, label=line.replace(street.name, found.street))
-        if street.has_locality:
-            found = replace(found, locality=matches[0].locality)
-        choices = self._list_choices(stretch, matches, qualifiers)
-        if len(choices) > 1:
-            return Reading(replace(found, communes=stretch.communes), is_doubtful=True, candidates=choices)
-        return Reading(found)
+        stretch = Stretch(line, street.name, tokens.build_street_key(street.name), (code,) if code else self.codes)
+        places = self._list_places(segments, street)
+        qualifiers = " ".join(each for each in segments if each and each not in places).strip(" .:")
+        extent = _find_extent(qualifiers, cut.house)
+        unread = qualifiers if extent is None else ""
+        reading = self._find_in_base((extent or extents.WHOLE_STREET).apply(stretch), street, cut)
+        return reading._replace(unread=unread, places=places)
 
     def read_whole(self, line: str) -> Stretch:
         """Read a line that was published without keys. It covered the whole of the street that it resembled most."""
@@ -122,54 +109,79 @@ class LineReader:
         own = [row for row in rows if row.code in (stretch.communes or [row.code])]
         if stretch.is_in_base and any(stretch.locality in (None, row.locality) for row in own):
             return stretch
-        found = self.read(stretch.label).stretch
+        found = self.read(stretch.label.removesuffix(f" ({stretch.remark})")).stretch
         if not found.is_in_base:
             return replace(stretch, is_in_base=False)
-        return replace(found, label=stretch.label, side=stretch.side, first=stretch.first, last=stretch.last)
+        return extents.get_extent(stretch).apply(replace(found, label=stretch.label, remark=stretch.remark))
 
-    def _starts_a_street(self, previous: str, joint: str, piece: str) -> bool:
-        if QUALIFIER.match(f" {piece}") or not any(map(str.isalpha, previous)):
+    def _starts_a_line(self, previous: str, separator: str, piece: str) -> bool:
+        if not any(map(str.isalpha, previous)) or extents.parse(piece) is not None:
             return False
-        if joint.lower().startswith(" et"):
-            return tokens.names_street(piece) and not OPEN_INTERVAL.search(previous)
-        street = self.reader.find_street(self._split_name(self._cut_name(previous)[0], piece))
-        return any(map(str.isalpha, self._drop_places(piece, street)))
+        if communes.get_directory(self.territory).is_place(_drop_postal_code(piece)):
+            return False
+        found = self.read(piece)
+        if separator.lower() == " et ":  # it may be part of a name, or of `entre… et…`
+            return tokens.names_street(piece) and not (found.unread or self.read(previous).unread)
+        return not found.unread and (found.stretch.is_in_base or tokens.names_street(piece))
 
-    def _cut_name(self, line: str) -> tuple[str, str]:
-        """A word that could start a qualifier belongs to the name if the base says so: `chemin de la Côte`."""
-        if leading := LEADING_RANGE.match(line):
-            name, qualifiers = self._cut_name(line[leading.end() :])
-            return name, f" {leading[0].strip(', ')}{qualifiers}"
-        ends = _list_name_ends(line)
-        for end in [*ends, len(line)][::-1] if ends else ():
-            is_plain = not parts.SEPARATOR.search(line[:end])
-            if is_plain and self.reader.find_street(parts.Parts(line[:end])).meaning.is_exact:
-                return line[:end], line[end:]
-        end = min(ends, default=len(line))
-        return line[:end], line[end:]
+    def _cut(self, line: str) -> Cut:
+        if self._is_known(line):
+            return Cut(line, "")
+        start = _find_name_start(line)
+        number = None if start else LEADING_NUMBER.match(line)
+        before = line[:start]
+        line = line[number.end() if number else start :]
+        end = self._find_name_end(line)
+        cut = Cut(line[:end], f" {before.strip(', ')}{line[end:]}" if before else line[end:])
+        return cut._replace(house=int(number[1])) if number else self._cut_last_number(cut)
 
-    def _split_name(self, name: str, qualifiers: str) -> parts.Parts:
-        written = self.reader.split(name)
-        if written.number and self.reader.find_street(parts.Parts(name)).meaning.is_exact:
-            written = parts.Parts(name)
-        return written._replace(after=(*written.after, *map(_drop_postal_code, parts.SEPARATOR.split(qualifiers))))
+    def _find_name_end(self, line: str) -> int:
+        """The base has the last word: `chemin de la Côte` has no side."""
+        first_segment = PUNCTUATION.split(line)[0]
+        ends = [*_list_word_ends(first_segment), len(first_segment)]
+        return next((end for end in reversed(ends) if self._is_known(line[:end])), _guess_name_end(line))
 
-    def _hides_a_street(self, name: str, match: geocoder.Match) -> bool:
-        written = self.reader.split(name)
-        joins_two = "et" in set(text.tokenize(name)) - set(text.tokenize(match.street))
-        return joins_two or any(map(tokens.names_street, written.before + written.after))
+    def _cut_last_number(self, cut: Cut) -> Cut:
+        """`Rue du Moulin 12` is a building, and `RN 7` a road."""
+        if number := LONE_NUMBER.fullmatch(cut.rest):
+            return Cut(cut.name, "", int(number[1]))
+        written = self.reader.split(cut.name)
+        is_house = self.territory.country == "BE" and written.number and not self._is_known(cut.name)
+        if is_house and not (written.suffix or written.other_number or written.touching):
+            return Cut(written.street, cut.rest, written.number)
+        return cut
 
-    def _drop_places(self, qualifiers: str, street: reader.NamedStreet) -> str:
+    def _is_known(self, name: str) -> bool:
+        is_plain = bool(name) and not parts.SEPARATOR.search(name)
+        return is_plain and self.reader.find_street(parts.Parts(name)).meaning.is_exact
+
+    def _find_in_base(self, stretch: Stretch, street: reader.NamedStreet, cut: Cut) -> Reading:
+        if not geocoder.has_addresses(street.place):
+            return Reading(stretch)
+        matches = self._keep_in_limits(street.meaning.streets, street)
+        if not (matches and street.meaning.is_sure) or _joins_two(cut.name, matches[0]):
+            resembling = self._keep_in_limits(self.reader.list_resembling(parts.Parts(cut.name)), street)
+            return Reading(stretch, is_doubtful=True, candidates=self._list_choices(stretch, resembling, cut))
+        found = _choose(stretch, matches)
+        if not street.meaning.is_exact:
+            found = replace(found, label=stretch.label.replace(street.name, found.street))
+        if street.has_locality:
+            found = replace(found, locality=matches[0].locality)
+        choices = self._list_choices(stretch, matches, cut)
+        if len(choices) > 1:
+            return Reading(replace(found, communes=stretch.communes), is_doubtful=True, candidates=choices)
+        return Reading(found)
+
+    def _list_places(self, segments: Iterable[str], street: reader.NamedStreet) -> list[str]:
         directory = communes.get_directory(self.territory)
         localities = {text.fold(each.locality) for each in street.meaning.streets}
-        segments = map(_drop_postal_code, parts.SEPARATOR.split(re.sub(r"(?<=\d) ?[-–] ?(?=\d)", " au ", qualifiers)))
-        return " ".join(each for each in segments if not (directory.is_commune(each) or text.fold(each) in localities))
+        return [each for each in segments if each and (directory.is_commune(each) or text.fold(each) in localities)]
 
     def _keep_in_limits(self, matches: Sequence[geocoder.Match], street: reader.NamedStreet) -> list[geocoder.Match]:
         is_limited = self.codes and not communes.get_code(street.place)
         return [each for each in matches if not is_limited or each.row.code in self.codes]
 
-    def _list_choices(self, stretch: Stretch, matches: Sequence[geocoder.Match], qualifiers: str) -> list[Stretch]:
+    def _list_choices(self, stretch: Stretch, matches: Sequence[geocoder.Match], cut: Cut) -> list[Stretch]:
         choices = []
         for match in matches:
             same = [each for each in matches if (each.row.code, each.row.key) == (match.row.code, match.row.key)]
@@ -178,21 +190,40 @@ class LineReader:
             if _are_namesakes(same):
                 choice = replace(choice, locality=match.locality)
                 places.insert(0, match.locality or match.commune)
-            where = "".join(f" ({each})" for each in dict.fromkeys(places) if each not in qualifiers)
-            choices.append(replace(choice, label=f"{choice.street}{qualifiers}{where}"))
+            where = "".join(f" ({each})" for each in dict.fromkeys(places) if each not in cut.rest)
+            choices.append(replace(choice, label=f"{cut.house or ''} {choice.street}{cut.rest}{where}".strip()))
         return list(dict.fromkeys(choices))[: reader.MAX_CANDIDATES]
 
 
-def _find_added_street(remark: str) -> str:
-    """Return `impasse Haydn` for `y compris impasse Haydn`, and nothing for `jusqu'à l'impasse Haydn`."""
-    if not LIMIT_WORDS.isdisjoint(text.tokenize(remark)[:1]) or re.search(r" à (?!\d)", remark):
-        return ""
-    road = next((each for each in re.finditer(r"\w+", remark) if tokens.names_road(each[0])), None)
-    return remark[road.start() :] if road else ""
+def _find_extent(qualifiers: str, house: int) -> extents.Extent | None:
+    if not house:
+        return extents.parse(qualifiers)
+    return None if qualifiers else extents.Extent(first=house, last=house)
 
 
-def _list_name_ends(line: str) -> list[int]:
-    return [each.start() for each in QUALIFIER.finditer(line) if _is_whole_name(line[: each.start()])]
+def _find_name_start(line: str) -> int:
+    """Return where the street starts in `côté pair de la rue du Lavoir`, or else 0."""
+    road = next((each for each in re.finditer(r"\w+", line) if tokens.names_street(each[0])), None)
+    return road.start() if road and extents.parse(line[: road.start()]) is not None else 0
+
+
+def _guess_name_end(line: str) -> int:
+    """A name ends at a punctuation mark, before a side or numbers, or before words that no street's name has."""
+    name = PUNCTUATION.split(line)[0]
+    for end in _list_word_ends(name):
+        rest = name[end:]
+        starts_another = tokens.names_road(name[:end]) and tokens.names_road(rest.split()[0])
+        if extents.parse(rest) is not None or UNLIKELY_IN_NAME.match(rest) or starts_another:
+            return end
+    return len(name)
+
+
+def _list_word_ends(name: str) -> list[int]:
+    return [each.start() for each in re.finditer(r" (?=\S)", name) if _is_whole_name(name[: each.start()])]
+
+
+def _joins_two(name: str, match: geocoder.Match) -> bool:
+    return "et" in set(text.tokenize(name)) - set(text.tokenize(match.street))
 
 
 def _is_whole_name(words: str) -> bool:
@@ -217,21 +248,3 @@ def _are_namesakes(matches: Sequence[geocoder.Match]) -> bool:
     """A street that only crosses a former commune's border repeats no number."""
     houses = {(each.locality, house[:2]) for each in matches for house in house_numbers.unpack_houses(each.row.numbers)}
     return len({number for _locality, number in houses}) < len(houses)
-
-
-def _narrow(stretch: Stretch, qualifiers: str) -> Stretch:
-    """Unless every word is understood, the whole street counts: `sauf côté pair` must not become the even side."""
-    words = [word for word in text.tokenize(qualifiers) if word not in FILLERS]
-    sides = {SIDES[word].value for word in words if word in SIDES}
-    limits = _parse_range(" ".join(word for word in words if word not in SIDES))
-    if limits is None or len(sides) > 1:
-        return stretch
-    return replace(stretch, side="".join(sides), first=min(limits), last=max(limits))
-
-
-def _parse_range(words: str) -> list[int] | None:
-    if closed := CLOSED_RANGE.fullmatch(words):
-        return [int(each) for each in closed.groups() if each]
-    if opened := OPEN_RANGE.fullmatch(words):
-        return [int(opened["first"] or 0), int(opened["last"] or MAX_NUMBER)]
-    return None if words else [0, MAX_NUMBER]

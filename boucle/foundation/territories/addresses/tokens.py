@@ -94,7 +94,7 @@ def tokenize_street(name: str) -> list[str]:
 
 
 def build_street_key(name: str) -> str:
-    """Keys are stored, so a change to them, or to the words above, needs `refresh.read_again` at the upgrade."""
+    """Keys are stored, so a change to them, or to the words above, needs a migration that marks them `OUTDATED`."""
     return " ".join(drop_year(tokenize_street(name)))
 
 

@@ -189,6 +189,11 @@ class Stretch:
     last: int = MAX_NUMBER
     is_in_base: bool = field(default=False, compare=False)
     is_hamlet: bool = field(default=False, compare=False)
+    remark: str = field(default="", compare=False)  # it is in the label, and changes nothing
+
+    @property
+    def is_building(self) -> bool:
+        return self.first == self.last
 
     @property
     def has_range(self) -> bool:
@@ -229,7 +234,8 @@ class Stretch:
         return is_same_street and has_communes and has_numbers
 
     def serialize(self) -> dict[str, Any]:
-        return asdict(self) | {"communes": list(self.communes)}
+        stored = {name: value for name, value in asdict(self).items() if value or name != "remark"}
+        return stored | {"communes": list(self.communes)}
 
 
 def load_stretch(stored: Mapping[str, Any]) -> Stretch:

@@ -8,7 +8,7 @@ from django.db.models import Max, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.enums import Topic, ZoneKind
-from boucle.during.crisis.maps.engine import shapes
+from boucle.during.crisis.geometry import shapes
 from boucle.during.crisis.models import Notice, Zone
 from boucle.during.crisis.signals.notices import queries as notices_queries
 from boucle.foundation.situations.models import Situation

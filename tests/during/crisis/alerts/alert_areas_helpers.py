@@ -3,7 +3,7 @@
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.models import PublicAlert
 from tests.factories.lesson_pages import client_for
-from tests.html_forms import submit
+from tests.factories.orders import submit_area
 
 STREETS = "chemin de la Court, route de Grimaud"
 EVACUATION = {
@@ -17,7 +17,7 @@ EVACUATION = {
 def write(crew, query="", **fields):
     client = client_for(crew.mayor)
     page = client.get(f"/room/{crew.room.pk}/alerts/new/{query}")
-    return submit(client, page, **{"event": "fire", "languages": []} | fields)
+    return submit_area(client, page, **{"event": "fire", "languages": []} | fields)
 
 
 def publish(crew, query="", **fields):

@@ -12,9 +12,9 @@ from boucle.before.plans.activation.instructions import list_first_instructions
 from boucle.commons.moderation.actions.situation import open_situation
 from boucle.during.crisis.alerts import public_orders
 from boucle.during.crisis.alerts.actions import publication
-from boucle.during.crisis.alerts.engine import responses
 from boucle.during.crisis.enums import AlertChannel, CapMessageType, ZoneKind
-from boucle.during.crisis.models import Shelter, Zone
+from boucle.during.crisis.instructions import responses
+from boucle.during.crisis.models import PublicAlert, Shelter, Zone
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.reports import citations, sections
 from boucle.during.crisis.shelters.actions import opening
@@ -96,10 +96,11 @@ def test_a_later_alert_leaves_out_only_those_who_surely_live_in_the_evacuated_st
     assert sorted(number[-1] for number, _text in gateway.sent) == ["2", "3", "4"]
 
 
-def test_a_draft_that_contradicts_an_evacuation_says_so_until_it_leaves_it_out(crew):
-    evacuation, client = publish(crew, **EVACUATION), client_for(crew.mayor)
-    assert "Consignes contradictoires" in client.get(write(crew, **FIRE).url).text
-    assert "Consignes contradictoires" not in client.get(write(crew, **FIRE, without=f"alert-{evacuation.pk}").url).text
+def test_a_draft_that_says_to_stay_in_leaves_out_the_evacuated_by_itself(crew):
+    publish(crew, **EVACUATION)
+    review = client_for(crew.mayor).get(write(crew, **FIRE).url).text
+    assert "Consignes contradictoires" not in review
+    assert PublicAlert.objects.get(sent_at=None).exclusions
 
 
 def test_an_evacuation_and_its_streets_lead_the_home_page_after_a_later_alert(crew):

@@ -8,7 +8,7 @@ from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import PublicAlert
 from tests import scenes
 from tests.factories import accounts, plan_entries, plans, rooms
-from tests.html_forms import submit
+from tests.factories.orders import submit_area
 from tests.roles import read_main
 
 EVACUATION = "Bron : évacuez le secteur indiqué. Rejoignez le centre d'accueil. En cas de danger, appelez le 112."
@@ -66,7 +66,7 @@ def test_a_prepared_message_to_stay_in_keeps_its_words_for_the_whole_commune(cho
 
 def test_a_prepared_evacuation_gives_an_order(crew, choose, client):
     page = choose("Départ des riverains")
-    submit(client, page, streets="rue Basse")
+    submit_area(client, page, streets="rue Basse")
     alert = PublicAlert.objects.get()
     approval = {"seen": alert.written_at.isoformat(), "override_reason": "Seul en mairie"}
     client.post(reverse("crisis:decide_alert", args=[crew.room.pk, alert.pk]), approval)

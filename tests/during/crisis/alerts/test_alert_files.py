@@ -11,7 +11,7 @@ from boucle.during.crisis.alerts import exports as alerts_exports
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.engine import paste_texts, phrases
 from boucle.during.crisis.enums import CapMessageType
-from boucle.during.crisis.maps.engine import areas
+from boucle.during.crisis.geometry import areas
 from boucle.during.crisis.models import PublicAlert
 from boucle.foundation.core import sms
 from boucle.foundation.territories.models import Outline, Territory

@@ -13,7 +13,8 @@ from boucle.during.crisis.alerts import exports, initial_data
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.subscribers import audience
 from boucle.during.crisis.alerts.subscribers.actions import dispatch, subscriptions
-from boucle.during.crisis.maps.engine import areas
+from boucle.during.crisis.alerts.subscribers.recipients import list_recipients
+from boucle.during.crisis.geometry import areas
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import AlertCall, AlertSubscriber, PublicAlert, Zone
 from boucle.during.crisis.workspace import key_figures
@@ -116,7 +117,7 @@ def test_a_street_without_a_number_that_crosses_the_zone_is_never_taken_to_be_ou
     listed = Case.objects.filter(name__regex="Vague|Exact").values_list("name", "is_unlocated")
     assert sorted(listed) == [("Foyer Vague", True), ("Vague", True)]
     write_alert(client, crew, zone)
-    recipients = audience.list_recipients(AlertSubscriber.objects.filter(name__regex="Vague|Exact"))
+    recipients = list_recipients(AlertSubscriber.objects.filter(name__regex="Vague|Exact"))
     assert {each.name for each in filter(audience.Audience(PublicAlert.objects.get()).includes, recipients)} == {
         "Vague"
     }

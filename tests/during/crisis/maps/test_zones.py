@@ -13,8 +13,8 @@ from boucle.before.town.enums import Content
 from boucle.commons.moderation.actions import close
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.actions import outdated, publication
+from boucle.during.crisis.geometry import shapes
 from boucle.during.crisis.maps import actions as maps_actions
-from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import AlertSubscriber, Notice, PublicAlert, Zone
 from boucle.during.crisis.workspace import queries as workspace_queries

@@ -150,7 +150,7 @@ def test_it_agrees_with_the_list_of_people(room, bron, area):
     assert {check_address(bron, each).verdict for each in doors} == {"leave"}
     streets = (COURT, "ch de la Cour", GRIMAUD, "Grimaud", "rue des Tilleuls", "impasse Neuve", "rue de la Court")
     for address in (f"{number} {street}".strip() for number in ("", 1, 2, 5, 7) for street in streets):
-        if Impact(zone).contains(reader.read_address(address, bron)) is not False:
+        if Impact(zone).judge(reader.read_address(address, bron)) is not False:
             assert check_address(bron, address).verdict != "none", address
 
 
@@ -226,7 +226,7 @@ def test_a_group_s_order_holds_one_commune_s_street_and_not_its_namesake(group):
         (salinelles, "1 rue du Pont"): "none",
         (salinelles, "1 rue du Pont, Lecques"): "leave",
         (lecques, "1 rue du Pont, 30250 Salinelles"): "none",
-        (villevieille, "1 rue du Pont"): "unknown",
+        (villevieille, "1 rue du Pont"): "none",
         (group, "1 rue du Pont"): "unknown",
         (group, "2 rue du Lavoir"): "unknown",  # Villevieille may have one too
         (group, "2 rue du Lavoir, Salinelles"): "none",
@@ -245,7 +245,7 @@ def test_a_commune_s_order_spares_its_neighbour_and_needs_no_address_base(group)
     assert [ask(*each) for each in homes] == ["leave", "unknown", "none"]
     assert ask(group, "1 rue du Pont") == "unknown"
     end(zone)
-    assert [ask(*each) for each in homes] == ["return", "unknown", "none"]
+    assert [ask(*each) for each in homes] == ["return", "return", "none"]
 
 
 def test_belgian_addresses_put_the_number_last(db, tmp_path):

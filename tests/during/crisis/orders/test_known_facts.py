@@ -159,7 +159,7 @@ def test_nobody_is_sent_home_from_a_shelter_that_they_must_not_leave(crew, mayor
     assert "Gymnase. Mise à l’abri" in read_page(mayor, crew, "alert", draft.pk)
     end = approve(mayor, draft)
     dispatch.queue_next_chunks()
-    assert not OutgoingSms.objects.filter(batch=f"alert:{end.pk}").exists()
+    assert not OutgoingSms.objects.filter(batch=f"alert:{end.pk}", number="+33639980021").exists()
     script = read_page(mayor, crew, "party", zone.cases.get(phones="+33639980021").pk)
     assert ("Gymnase. Mise à l’abri" in script, "pouvez rentrer" in script) == (True, False)
 

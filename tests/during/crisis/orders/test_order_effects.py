@@ -4,7 +4,7 @@ import pytest
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.orders.actions import roll
+from boucle.during.crisis.orders.actions import releases, roll
 from boucle.during.crisis.people.actions import rounds
 from tests.during.crisis.orders.public_orders import give
 from tests.during.crisis.people.town import evacuate, find
@@ -33,7 +33,7 @@ def test_a_second_order_settles_a_doubtful_address_and_lists_no_door_twice(crew)
 def test_somebody_outside_the_zone_is_no_longer_presumed_to_need_transport(crew):
     evacuate(crew, COURT)
     assert find(crew, "Félix").status == "transport"
-    roll.remove_from_zone(case=find(crew, "Félix"), user=crew.mayor)
+    releases.remove_from_zone(case=find(crew, "Félix"), user=crew.mayor)
     felix = find(crew, "Félix")
     assert (felix.status, felix.zone, felix.is_unlocated) == ("to_warn", None, False)
 

@@ -32,7 +32,7 @@ from tests.roles import read_main
 
 pytestmark = pytest.mark.essential
 
-COURT, GRIMAUD, TILLEULS = "chemin de la Court", "route de Grimaud", "rue des Tilleuls"
+COURT, GRIMAUD, TILLEULS = "Chemin de la Court", "Route de Grimaud", "Rue des Tilleuls"
 NUMBERS = {COURT: "+33639980011", GRIMAUD: "+33639980012", TILLEULS: "+33639980013"}
 SQUARE = "45.7295,4.9095 45.7295,4.9108 45.7309,4.9108 45.7309,4.9095"  # around the chemin de la Court
 
@@ -44,8 +44,10 @@ def subscribers(crew, gateway):
 
 
 def list_texts(alert):
+    """Return what the subscribers get. The register's mobiles have their own tests."""
     dispatch.queue_next_chunks()
-    return dict(OutgoingSms.objects.filter(batch=f"alert:{alert.pk}").values_list("number", "text"))
+    sent = OutgoingSms.objects.filter(batch=f"alert:{alert.pk}", number__in=NUMBERS.values())
+    return dict(sent.values_list("number", "text"))
 
 
 def count_campers(mayor, crew, left, expected=240):
@@ -102,7 +104,7 @@ def test_an_order_opens_its_shelter_and_refuses_one_inside_its_area(crew, mayor)
 def test_widening_keeps_one_order_and_what_is_known(crew, mayor, subscribers):
     zone = give_order(mayor, crew.room, streets=COURT)
     say(mayor, find(crew, "Aimé"), "left")
-    assert "Gardez ces rues" in draft_order(mayor, crew.room, zone=zone, streets=GRIMAUD).text
+    assert "Gardez ces rues" in draft_order(mayor, crew.room, zone=zone, row0_street=GRIMAUD).text
     update = approve(mayor, draft_order(mayor, crew.room, zone=zone, streets=f"{COURT}\n{GRIMAUD}"))
     assert (update.type, update.zone, Zone.objects.get().streets) == ("Update", zone, [COURT, GRIMAUD])
     assert NUMBERS[GRIMAUD] in list_texts(update)
@@ -151,6 +153,7 @@ def test_nobody_whom_another_order_holds_is_told_to_go_home(crew, mayor, subscri
     first = give_order(mayor, crew.room, streets=f"{COURT}\n{GRIMAUD}")
     draft = draft_return(mayor, first)
     give_order(mayor, crew.room, streets=f"{GRIMAUD}\n{TILLEULS}")
+    dispatch.queue_next_chunks()
     assert set(list_texts(approve(mayor, draft))) == {NUMBERS[COURT]}
 
 
@@ -255,8 +258,9 @@ def test_a_street_that_is_added_or_returns_reads_both_of_its_orders(crew, mayor,
     home = f"/t/{crew.room.situation.territory.slug}/"
     page = read_main(client.get(home)).text
     assert f"Et aussi : {TILLEULS}" in page and f"devez partir : {TILLEULS}" in page and "Fermez portes" in page
+    assert "Quittez" in list_texts(zone.alerts.get())[NUMBERS[TILLEULS]]
     sms = list_texts(order_return(mayor, zone))[NUMBERS[TILLEULS]]
-    assert f"{TILLEULS}, rue Haute : Mettez-vous" in sms
+    assert sms.index("Mettez-vous") < sms.index(TILLEULS) and "Rue Haute" not in sms
     order_return(mayor, Zone.objects.get(kind="confined"))
     assert "Regardez l’heure de coupure" not in read_main(client.get(home)).text
 

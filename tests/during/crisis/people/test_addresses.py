@@ -13,7 +13,7 @@ from boucle.during.cases import queries, tally
 from boucle.during.cases.actions import erasure
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts.subscribers.actions import dispatch
-from boucle.during.crisis.maps.areas import build_zone_area
+from boucle.during.crisis.instructions.areas import build_zone_area
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert, Team, Zone
 from boucle.during.crisis.people import doors, timeline
 from boucle.during.crisis.people.actions import mentions, new_cases
@@ -105,7 +105,7 @@ def test_the_shortcuts_for_large_towns_agree_with_the_one_test(crew, mayor, area
     rows = AlertSubscriber.objects.all()
     expected = {each.pk: zone.contains(each.location) for each in rows}
     assert set(expected.values()) == {True, False, None}
-    assert dict.fromkeys(expected, False) | dict(zone.judge_rows(rows, "pk")) == expected
+    assert dict.fromkeys(expected, False) | dict(zone.judge_rows(rows, "pk", zone.contains)) == expected
     near = rows.exclude(zone.match_far_houses())
     assert {expected[each.pk] for each in rows if each not in near} == {False}
 
@@ -132,9 +132,9 @@ def test_a_line_that_is_published_unmatched_clears_nobody_and_is_not_asked_about
 
 
 def test_each_side_of_a_street_is_ordered_and_sent_home_on_its_own(crew, mayor):
-    even, odd = "rue du Lavoir côté pair", "rue du Lavoir côté impair"
+    even, odd = "Rue du Lavoir côté pair", "Rue du Lavoir côté impair"
     zone = orders.give_order(mayor, crew.room, streets=even)
-    assert orders.draft_order(mayor, crew.room, zone=zone, streets=odd).status_code == 422
+    assert orders.draft_order(mayor, crew.room, zone=zone, row0_side="odd").status_code == 422
     orders.give_order(mayor, crew.room, zone=zone, streets=f"{even}\n{odd}")
     end = orders.order_return(mayor, zone, [even])
     assert ask_all(crew)[:2] == ["return", "leave"]
@@ -258,8 +258,10 @@ def test_a_site_evacuates_without_an_address_base_and_follows_it_when_it_comes(d
     assert "4bis Rue du Lavoir" in Client().get(Team.objects.get().path).text
     assert ask_all(crew) == ["leave", "none", "none", "unknown"]
     assert (tally.count_cases(crew.room.situation).addresses, Team.objects.get().streets) == (3, ["Rue du Lavoir"])
-    assert list_unplaced(crew) == ["Cléo", "Dan"]
-    assert list_texted(orders.order_return(mayor, Zone.objects.get())) == ["Ana", "Cléo", "Dan", "Eva"]
+    assert list_unplaced(crew) == ["Dan"]
+    dispatch.queue_next_chunks()
+    assert "Aucun ordre ne" in OutgoingSms.objects.filter(number="+33639980002").latest("pk").text
+    assert list_texted(orders.order_return(mayor, Zone.objects.get())) == ["Ana", "Dan", "Eva"]
 
 
 def test_a_reload_lists_what_no_longer_matches_and_clears_nobody(crew, mayor):
@@ -320,9 +322,9 @@ def test_a_line_that_matched_nothing_is_corrected_without_a_return(crew, mayor):
     kept = {f"street_{zlib.crc32(b'rue du Boulanger')}": "-"}
     orders.give_order(mayor, crew.room, streets="rue du Lavoir\nrue du Boulanger", **kept)
     zone = Zone.objects.get()
-    assert orders.draft_order(mayor, crew.room, zone=zone, streets="rue du Lavoir").status_code == 422
-    orders.give_order(mayor, crew.room, zone=zone, streets="rue du Lavoir\nrue du Four")
-    assert Zone.objects.get().streets == ["rue du Lavoir", "rue du Four"]
+    assert orders.draft_order(mayor, crew.room, zone=zone, row1_street="").status_code == 422
+    orders.give_order(mayor, crew.room, zone=zone, row1_street="Rue du Four")
+    assert Zone.objects.get().streets == ["Rue du Lavoir", "Rue du Four"]
     assert ask_all(crew, ["1 rue du Four", "2 chemin de la Côte"]) == ["leave", "none"]
     assert not list_rows(crew, "rue du Boulanger")
 

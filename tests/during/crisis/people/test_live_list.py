@@ -13,7 +13,7 @@ from boucle.during.crisis.alerts.subscribers import queries as subscribers_queri
 from boucle.during.crisis.alerts.subscribers.actions import subscriptions
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import Shelter
-from boucle.during.crisis.orders.actions import roll
+from boucle.during.crisis.orders.actions import releases
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.head_counts import parse_head_count
 from boucle.during.mutual_aid.models import RegisteredPerson
@@ -79,12 +79,12 @@ def test_a_late_subscriber_is_listed_once_even_if_they_sign_up_twice(crew, evacu
     assert Case.objects.get(name="Noé").key == f"subscriber:{again.pk}"
 
 
-def test_a_corrected_address_lists_somebody_and_never_unlists_them(crew, evacuation):
+def test_a_corrected_address_lists_somebody_or_releases_them(crew, evacuation):
     correct(crew, "Paul Blanc", "5 chemin de la Court")
     correct(crew, "Aimé Feraud", "2 rue des Tilleuls")
     assert describe("Paul Blanc") == ("to_warn", "leave", False, "Chemin de la Court")
-    assert describe("Aimé Feraud") == ("to_warn", "leave", True, "Rue des Tilleuls")
-    roll.remove_from_zone(case=town.find(crew, "Paul"), user=crew.mayor)
+    assert describe("Aimé Feraud")[1:3] == ("", False)
+    releases.remove_from_zone(case=town.find(crew, "Paul"), user=crew.mayor)
     correct(crew, "Paul Blanc", "5 chemin de la Court", "a un chien")
     assert describe("Paul Blanc")[1] == ""
 
@@ -105,10 +105,10 @@ def test_a_street_that_only_resembles_an_evacuated_one_is_never_taken_for_it(cre
     }
     register(crew, *((name, address, ("0639980021",)) for name, address in homes.items()))
     town.evacuate(crew, "avenue Jean Moulin", "rue du Bel-Air")
-    assert describe("Eva")[2:] == (True, "" if has_base else "Résidence Les Acacias")
-    assert describe("Jo")[2:] == ((False, "Avenue Jean Moulin") if has_base else (True, "av. J. Moulin"))
+    assert describe("Eva")[2:] == (True, "")
+    assert describe("Jo")[2:] == ((False, "Avenue Jean Moulin") if has_base else (True, ""))
     alike = [describe(name) and describe(name)[2:] for name in ("Ivo", "Kim")]
-    assert alike == ([None, None] if has_base else [(True, "allée du Moulin"), (True, "rue du Bon-Air")])
+    assert alike == ([None, None] if has_base else [(True, ""), (True, "")])
 
 
 @pytest.mark.parametrize(

@@ -30,7 +30,7 @@ def test_french_addresses_are_placed_only_when_they_can_mean_nothing_else(towns)
         "2 rue du Four appt 3": "2 Rue du Four, appt 3",
         "2rue du lavior": "2 Rue du Lavoir",
         "4 B rue du Lavoir": "4 bis Rue du Lavoir",
-        "Salle des fêtes 3 rue du Four 01130 NANTUA CEDEX": "3 Rue du Four",
+        "Salle des fêtes, 3 rue du Four 01130 NANTUA CEDEX": "3 Rue du Four",
         "Résidence Les Pins 2, 3 rue du Four": "3 Rue du Four",
         "2 rue Curie": "2 Rue Pierre et Marie Curie",
         "8 rue du huit mai": "8 Rue du 8 Mai 1945",
@@ -54,6 +54,24 @@ def test_french_addresses_are_placed_only_when_they_can_mean_nothing_else(towns)
         "2 impasse du Four": "unknown",
     }
     assert read_all(towns[0], expected) == expected
+
+
+@pytest.mark.parametrize("has_base", [True, False])
+def test_a_number_that_an_unread_word_touches_excludes_nobody(db, has_base):
+    town = address_towns.nantua(has_base=has_base)
+    even = Area(town, (LineReader(town).read("rue du Lavoir côté pair").stretch,))
+    expected = {
+        "lot 3 rue du Lavoir": None,
+        "CIDEX 3 rue du Lavoir": None,
+        "rue du Lavoir, 3e maison à gauche": None,
+        "rue du Lavoir, 3 enfants, au 12": None,
+        "rue du Lavoir 07 39 98 12 34": None,
+        "chez M. Roux, 3 rue du Lavoir": False,
+        "au 3 rue du Lavoir": False,
+        "rue du Lavoir 3 Nantua": False,
+        "appt 4 n° 3 rue du Lavoir": False,
+    }
+    assert {words: even.contains(reader.read_address(words, town)) for words in expected} == expected
 
 
 def test_a_belgian_box_is_never_the_house(towns):
@@ -97,6 +115,8 @@ def test_spellings_of_one_building_have_one_key(db, has_base):
 def list_covered(place, line):
     lines = LineReader(place)
     readings = [lines.read(each) for each in lines.split(line)]
+    if unread := [each.unread for each in readings if each.unread]:
+        return f"asks about: {unread[0]}"
     if any(each.is_doubtful for each in readings):
         return [choice.label for each in readings for choice in each.candidates]
     return " ".join(f"{each.number}{each.suffix}" for each in Area(place, tuple(r.stretch for r in readings)).houses)
@@ -114,11 +134,15 @@ def test_a_line_gives_its_houses_or_a_question(towns):
         "rue du Lavoir à partir du 3": "3 4 4bis",
         "rue du Lavoir even side from 1 to 3": "2",
         "rue du Lavoir, Nantua": whole,
-        "rue du Lavoir jusqu'au pont": whole,
+        "rue du Lavoir jusqu'au pont": "asks about: jusqu'au pont",
         "rue du Lavoir en totalité": whole,
-        "rue du Lavoir sauf côté pair": whole,
-        "rue du Lavoir entre le pont et la mairie": whole,
-        "rue du Lavoir entre la rue Longue et la rue du Four": whole,
+        "rue du Lavoir sauf côté pair": "asks about: sauf côté pair",
+        "rue du Lavoir entre la rue Longue et la rue du Four": "asks about: entre la rue Longue et la rue du Four",
+        "rue du Lavoir côté pair ainsi que rue du Four": "asks about: côté pair ainsi que rue du Four",
+        "rue du Lavoir du 2 au 12. Rue du Four": "asks about: du 2 au 12. Rue du Four",
+        "côté pair de la rue du Lavoir": "2 4 4bis",
+        "2 rue du Lavoir": "2",
+        "rue du Lavoir 3": "3",
         "rue du Lavoir et rue du Four": f"{whole} 1 2 3",
         "rue du Lavoir - rue du Four": f"{whole} 1 2 3",
         "Lavoir, Four": f"{whole} 1 2 3",
@@ -129,14 +153,31 @@ def test_a_line_gives_its_houses_or_a_question(towns):
         "route du Col, Les Rives": "1 3 5",
         "route du Col": ["Route du Col (Le Haut)", "Route du Col (Les Rives)"],
         "rue du Moulin côté pair": ["Rue du Moulin Neuf côté pair"],
-        "rue du Lavoir et du Four": ["Rue du Four", "Rue du Lavoir"],
+        "rue du Lavoir et du Four": "asks about: et du Four",
         "Les Rives : route du Col du 1 au 3": "1 3",
         "Nantua : rue du Four côté pair": "2",
-        "rue du Four (y compris le chemin de la Côte)": "1 2 3 1 2",
-        "rue du Four (jusqu'au chemin de la Côte)": "1 2 3",
+        "rue du Four (y compris le chemin de la Côte)": "asks about: y compris le chemin de la Côte",
+        "rue du Four (jusqu'au chemin de la Côte)": "asks about: jusqu'au chemin de la Côte",
         "le bas du village": [],
     }
     assert {line: list_covered(towns[0], line) for line in expected} == expected
+
+
+def test_without_a_base_a_line_is_accepted_only_if_it_is_plainly_a_street(db):
+    read = LineReader(address_towns.nantua(has_base=False)).read
+    expected = {
+        "côté pair de la rue du Lavoir": ("rue du Lavoir", "even", 0, ""),
+        "chemin de la Côte": ("chemin de la Côte", "", 0, ""),
+        "12 rue du Lavoir": ("rue du Lavoir", "", 12, ""),
+        "RN 7": ("RN 7", "", 0, ""),
+        "rue du 8 Mai 1945 du 3 au 9": ("rue du 8 Mai 1945", "", 3, ""),
+        "rue du Lavoir jusqu'au pont": ("rue du Lavoir", "", 0, "jusqu'au pont"),
+        "rue du Lavoir rue du Four": ("rue du Lavoir", "", 0, "rue du Four"),
+    }
+    found = {line: read(line) for line in expected}
+    assert {
+        line: (each.stretch.street, each.stretch.side, each.stretch.first, each.unread) for line, each in found.items()
+    } == expected
 
 
 PIECES = st.sampled_from("rue du Lavoir 2 8/1 bte , ( ) - et côté pair au 01130 ² ٣ İ \0 ' % n° 9999999".split())

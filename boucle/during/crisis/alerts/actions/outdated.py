@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis import events
 from boucle.during.crisis.alerts import changes, named_shelters, queries
 from boucle.during.crisis.enums import EntryKind, Priority
+from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import LogEntry, PublicAlert, Room, Shelter, Zone
 from boucle.during.crisis.queries import is_exercise
@@ -51,9 +52,11 @@ def review_diverging_versions(room: Room) -> None:
 
     The standby laptop runs a copy of the site during an outage, and its changes are merged back afterwards.
     """
-    for ended in room.alerts.filter(Exists(queries.SENT_SUCCESSORS)):
+    for ended in room.alerts.filter(Exists(instructions_queries.SENT_SUCCESSORS)):
         settle_questions(ended)  # one side asked for an update that the other had made
-    latest = room.alerts.filter(~Exists(queries.SENT_SUCCESSORS), sent_at__isnull=False, follows__isnull=False)
+    latest = room.alerts.filter(
+        ~Exists(instructions_queries.SENT_SUCCESSORS), sent_at__isnull=False, follows__isnull=False
+    )
     versions = Counter(map(queries.find_first_version, latest))
     for alert in filter(queries.is_in_force, latest):
         if versions[queries.find_first_version(alert)] > 1:

@@ -16,7 +16,16 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions, events, rules
-from boucle.during.crisis.alerts import approvers, display, initial_data, named_shelters, proposals, queries, reach
+from boucle.during.crisis.alerts import (
+    approvers,
+    display,
+    evacuations,
+    initial_data,
+    named_shelters,
+    proposals,
+    queries,
+    reach,
+)
 from boucle.during.crisis.alerts.actions import outdated
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.proposals import Proposal
@@ -316,7 +325,7 @@ def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAler
     alert.communes.set(reach.keep_reachable(alert, draft.communes))
     if proposal := _prepare_order(alert, draft.proposal):
         alert.proposal = proposal.serialize()
-        alert.save(update_fields=["zone", "proposal", "exclusions", "texts"])
+    alert.save(update_fields=["zone", "proposal", "exclusions", "texts"])
     reach.check_order(alert)
     live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)
     return alert
@@ -332,6 +341,8 @@ def _prepare_order(alert: PublicAlert, proposal: Proposal | None) -> Proposal | 
     proposal = proposal or proposals.infer_proposal(alert)
     if proposal is not None:
         alert.exclusions = proposals.list_exclusions(alert, proposal)
+    else:
+        alert.exclusions = [*alert.exclusions, *evacuations.list_contradicted(alert)]
     if alert.type == CapMessageType.CANCEL and alert.zone is not None:
         proposals.name_what_ends(alert, alert.zone)
     return proposal

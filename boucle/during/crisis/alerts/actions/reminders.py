@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.alerts import queries
 from boucle.during.crisis.enums import CapMessageType, EntryKind, Priority
+from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import LogEntry, PublicAlert
 from boucle.foundation.core import clock, formatting
@@ -17,7 +18,7 @@ from boucle.foundation.situations import actions as situations_actions
 def log_expiring_alerts() -> int:
     now = clock.now()
     alerts = PublicAlert.objects.filter(
-        ~Exists(queries.SENT_SUCCESSORS),
+        ~Exists(instructions_queries.SENT_SUCCESSORS),
         sent_at__isnull=False,
         expires_at__lte=now + queries.REMINDER_LEAD,
         room__situation__closed_at=None,

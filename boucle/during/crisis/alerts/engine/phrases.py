@@ -13,9 +13,11 @@ DEFAULT_LANGUAGES = ("fr", "en")
 RTL_LANGUAGES = frozenset({"ar"})
 OTHER_EVENT = "other"
 ALL_CLEAR, GO_HOME = "back", "home"  # the steps used only by a cancellation
+GET_READY = "ready"
+FOR_LEAVING = ("bag", "pets")  # offered first to those who leave, or may have to
 # The instructions that the form shows first, by event.
 USUAL_STEPS = {
-    "flood": "upstairs car leave",
+    "flood": "upstairs cellar car leave",
     "storm": "inside car charge",
     "snow": "car neighbours charge",
     "heat": "neighbours emergency",
@@ -25,7 +27,7 @@ USUAL_STEPS = {
     "quake": "aftershocks leave radio",
     "dam": "heights shore leave",
     "tsunami": "heights shore leave",
-    "coast": "upstairs shore leave",
+    "coast": "upstairs cellar shore leave",
     "cyclone": "eye charge radio",
     "volcano": "leave ash inside",
     "road": "avoid car",
@@ -81,6 +83,8 @@ def list_usual_steps(event: str) -> list[str]:
 def list_order_steps(event: str, response: str) -> list[str]:
     """Return the instructions that give an order for this event: people flee a wave uphill, and a flood upstairs."""
     steps = load_phrases()["steps"]
+    if response == steps[GET_READY]["response"]:
+        return [GET_READY]
     usual = [code for code in list_usual_steps(event) if steps[code]["response"] == response]
     return usual or [code for code in ("leave", "inside") if steps[code]["response"] == response]
 

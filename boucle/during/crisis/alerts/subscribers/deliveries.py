@@ -26,3 +26,13 @@ def list_destinations(alert: PublicAlert) -> set[str]:
         *alert.calls.values_list("subscriber__destination", flat=True),
         *alert.pushes.values_list("subscriber__destination", flat=True),
     }
+
+
+def list_waiting(alert: PublicAlert) -> set[str]:
+    """Return the destinations whose message has not left yet."""
+    messages = OutgoingSms.objects.filter(batch=get_batch(alert.pk), next_at__isnull=False)
+    return {
+        *messages.values_list("number", flat=True),
+        *select_emails(alert.pk).exclude(next_at=None).values_list("contact__email", flat=True),
+        *alert.pushes.exclude(next_at=None).exclude(subscriber=None).values_list("subscriber__destination", flat=True),
+    }

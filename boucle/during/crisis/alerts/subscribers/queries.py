@@ -14,7 +14,7 @@ from boucle.during.cases.engine.statuses import SPOKEN
 from boucle.during.cases.enums import CaseStatus
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.alerts.queries import select_to_pass_on
-from boucle.during.crisis.alerts.subscribers import audience, deliveries
+from boucle.during.crisis.alerts.subscribers import deliveries, preview
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import (
     AlertCall,
@@ -60,7 +60,7 @@ class Delivery:
 def describe_sending(alert: PublicAlert) -> dict[str, object]:
     """Return, for an alert's page, whom it would reach or whom it has reached."""
     if alert.sent_at is None:
-        return {"audience": None if alert.is_silent else audience.preview_audience(alert)}
+        return {"audience": None if alert.is_silent else preview.preview_audience(alert)}
     return {"delivery": load_delivery(alert)}
 
 

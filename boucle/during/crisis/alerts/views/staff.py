@@ -20,9 +20,9 @@ from boucle.during.crisis.alerts import (
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.forms import AlertForm, ApprovalForm
-from boucle.during.crisis.alerts.proposals import RESPONSES
 from boucle.during.crisis.alerts.subscribers import queries as subscribers_queries
 from boucle.during.crisis.enums import CapMessageType, ZoneKind
+from boucle.during.crisis.instructions import responses
 from boucle.during.crisis.maps import follow_up
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import PublicAlert
@@ -178,7 +178,7 @@ def _build_initial(
     if follows is not None:
         return initial_data.with_open_shelters(ctx.room, initial_data.build_update_initial(follows))
     initial = initial_data.build_new_initial(ctx.room, message)
-    if response := RESPONSES.get(request.GET.get("kind", "")):
+    if response := responses.BY_KIND.get(request.GET.get("kind", "")):
         initial["ready"] = phrases.list_order_steps(initial["event"], response)
     if zone := ctx.room.zones.filter(pk=parse_int(request.GET.get("zone"), 0)).first():
         initial |= follow_up.build_alert_initial(Impact(zone, ctx.user))

@@ -1,4 +1,4 @@
-"""Keep orders and doors true when stored addresses are read again. Nobody leaves an order this way."""
+"""Keep orders and doors true when stored addresses are read again."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -12,9 +12,12 @@ from boucle.during.cases.enums import CaseStatus, Instruction
 from boucle.during.cases.models import DOOR_FIELDS, Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts import queries as alerts_queries
+from boucle.during.crisis.alerts.subscribers.actions import instruct
+from boucle.during.crisis.enums import ORDER_KINDS
+from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.models import PublicAlert, Team, Zone
 from boucle.during.crisis.orders import addresses
-from boucle.during.crisis.orders.actions import occupants, roll
+from boucle.during.crisis.orders.actions import occupants, releases, roll
 from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.situations.actions import invalidate_pages
@@ -44,6 +47,12 @@ def follow_new_base(**kwargs: Any) -> None:
             zone.refresh_from_db()
             _read_again(zone)
             _save_area(zone)
+    rooms = Zone.objects.filter(kind__in=ORDER_KINDS, ended_at=None).values("room")
+    for situation in Situation.objects.running().filter(pk__in=rooms):
+        with transaction.atomic():
+            actions.lock_room(situation.room)
+            releases.review(situation, releases.IS_UNDER_ORDER | releases.IS_PERHAPS_INSIDE)
+    instruct.tell_everybody()
 
 
 def follow_cases(*, ids: Sequence[int], **kwargs: Any) -> None:
@@ -71,7 +80,7 @@ def _link_alerts(zone: Zone) -> None:
     if zone.ended_at or not zone.is_evacuation:
         return
     unlinked = zone.room.alerts.filter(zone=None, sent_at__isnull=False)
-    for alert in filter(alerts_queries.is_evacuation, unlinked):
+    for alert in filter(instructions_queries.is_evacuation, unlinked):
         if alerts_queries.has_area_of(alert, zone):
             alert.zone = zone
             bulk_update([alert], ["zone"])

@@ -1,5 +1,6 @@
 """Give, widen or end an order, in the transaction that approves its alert."""
 
+from copy import copy
 from dataclasses import replace
 from typing import Any
 from uuid import uuid5
@@ -17,10 +18,11 @@ from boucle.during.crisis.enums import CapMessageType, ZoneKind
 from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.maps.drafts import ZoneDraft, build_zone
 from boucle.during.crisis.models import PublicAlert, Room, Shelter, Zone
-from boucle.during.crisis.orders.actions import occupants, returns, roll
+from boucle.during.crisis.orders.actions import occupants, releases, returns, roll
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.actions import opening
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.actions import invalidate_pages
 
@@ -37,8 +39,8 @@ def apply_proposal(*, alert: PublicAlert, proposal: Proposal | None, user: User,
         # Derived from the alert, so that both sides of an outage that approve it give the same order.
         draft = replace(proposals.build_zone_draft(alert, proposal.kind), uid=uuid5(alert.uid, "zone"))
         zone = maps_actions.create_zone(room=alert.room, user=user, draft=draft, is_public=False, role=role)
-    elif queries.is_widening(alert):
-        _widen_order(zone=zone, user=user, draft=proposals.build_zone_draft(alert, zone.kind))
+    elif queries.is_widening(alert) or proposal.kind != zone.kind:
+        _widen_order(zone=zone, user=user, draft=proposals.build_zone_draft(alert, proposal.kind))
     zone.hazard = phrases.find_event_code(alert.event)
     zone.shelter = _open_shelter(alert, proposal, user)
     zone.save(update_fields=["hazard", "shelter"])
@@ -91,11 +93,17 @@ def _link(alert: PublicAlert, zone: Zone) -> None:
 
 
 def _widen_order(*, zone: Zone, user: User, draft: ZoneDraft) -> None:
-    """Give an order a wider area, and list those whom it adds. Those already listed keep their status."""
+    """Give an order a wider area or a graver kind, and list those whom it adds. The others keep their status."""
     rules.check_publish(zone.room, user)
     maps_actions.lock_open_zone(zone)
     unknown = [each for each in zone.list_stretches() if not each.is_in_base]
+    former = copy(zone)
+    if draft.kind != zone.kind:
+        zone.kind = draft.kind
+        zone.created_at = clock.now()  # news from before does not say that anybody has left
+        zone.save(update_fields=["kind", "created_at"])
     _set_area(zone, draft)
+    releases.reconsider(zone, former)
     roll.release_lines(zone, [each for each in unknown if each not in zone.list_stretches()])
     roll.list_cases(zone=zone)
 

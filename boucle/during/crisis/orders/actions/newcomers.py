@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Q
 
 from boucle.before.town.enums import EntryVerb
 from boucle.before.town.models import Site
@@ -11,11 +12,12 @@ from boucle.during.cases import queries
 from boucle.during.cases.actions import listing, status
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import DOOR_FIELDS, Case, StatusUpdate
+from boucle.during.crisis.alerts.subscribers.actions import instruct
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import AlertSubscriber, Zone
 from boucle.during.crisis.orders import addresses
-from boucle.during.crisis.orders.actions import residents, roll
+from boucle.during.crisis.orders.actions import releases, residents, roll
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_gettext
@@ -47,6 +49,7 @@ def _order_unlisted(zone: Zone, found: Iterable[residents.Found]) -> None:
 def add_people(*, people: Sequence[RegisteredPerson], **kwargs: Any) -> None:
     for impact in _iter_orders(people[0].territory_id) if people else ():
         _order_unlisted(impact.zone, residents.iter_people(impact, people))
+    instruct.tell(contact_ids=[each.contact_id for each in people])
 
 
 def follow_sites(*, entries: Sequence[Site], verb: EntryVerb, changed: dict[str, list[str]], **kwargs: Any) -> None:
@@ -73,9 +76,14 @@ def _correct_site(site: Site, changed: dict[str, list[str]]) -> None:
         if site.people and not case.updates.filter(counts__isnull=False).exists():
             fields["size"] = draft.size
         if case.instruction:
+            draft.zone = case.zone
             addresses.Doors(case.situation).assign(draft)
             fields |= {name: getattr(draft, name) for name in DOOR_FIELDS}
+        if "address" in changed:
+            fields["outside_of"] = None
         Case.objects.filter(pk=case.pk).update(**fields)
+        if "address" in changed:
+            releases.review(case.situation, Q(releases.IS_UNDER_ORDER | releases.IS_PERHAPS_INSIDE, pk=case.root_id))
         status.refresh([case.pk])
 
 
@@ -108,10 +116,12 @@ def update_registered(*, instance: RegisteredPerson, created: bool, **kwargs: An
             case.location = draft.location
             _follow_move(case, instance)
         status.refresh([case.pk])
+    if not created:
+        instruct.tell(contact_ids=[instance.contact_id])
 
 
 def _follow_move(case: Case, person: RegisteredPerson) -> None:
-    """A new address outside the zone takes nobody off the list: only a member does, with a reason."""
+    Case.objects.filter(queries.match_group(case)).update(outside_of=None)
     if case.is_evacuating:
         case.is_unlocated = True
         addresses.Doors(case.situation).assign(case)
@@ -121,3 +131,4 @@ def _follow_move(case: Case, person: RegisteredPerson) -> None:
     for impact in _iter_orders(person.territory_id):
         if found := list(residents.iter_people(impact, [person])):
             roll.order_cases(impact.zone, found, [])
+    releases.review(case.situation, Q(releases.IS_PERHAPS_INSIDE, pk=case.root_id))

@@ -61,7 +61,7 @@ def confine_shelters(*, zone: Zone, **kwargs: Any) -> None:
 
 
 def list_shelters(impact: Impact) -> list[Shelter]:
-    return [each for each in shelters_queries.select_exposed(impact.zone.room) if impact.contains(each.location)]
+    return [each for each in shelters_queries.select_exposed(impact.zone.room) if impact.judge(each.location)]
 
 
 @site_language()

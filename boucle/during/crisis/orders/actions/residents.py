@@ -34,7 +34,7 @@ def iter_sites(impact: Impact, sites: Iterable[Site]) -> Iterator[Found]:
     for site in sites:
         is_occupied = site.people or site.variety in OCCUPIED_SITES
         is_withheld = is_exercise(room) and site.variety in NEVER_OPEN_STAKES
-        if is_occupied and not is_withheld and (verdict := impact.contains(site.location)) is not False:
+        if is_occupied and not is_withheld and (verdict := impact.judge(site.location)) is not False:
             yield build_site(room, site, is_unlocated=verdict is None), site.variety in CARE_SITES
 
 
@@ -42,7 +42,7 @@ def iter_people(impact: Impact, people: Iterable[RegisteredPerson]) -> Iterator[
     """An exercise names no real person."""
     room = impact.zone.room
     for person in () if is_exercise(room) else people:
-        if (verdict := impact.contains(person.contact.location)) is not False:
+        if (verdict := impact.judge(person.contact.location)) is not False:
             draft = listing.build_registered(
                 room.situation, person.contact, person.phones, person.remarks, person.territory_id
             )
@@ -95,7 +95,7 @@ def iter_known(impact: Impact) -> Iterator[Found]:
     for origin in lookalikes.LISTS:
         rows = rows.exclude(key__startswith=f"{origin}:")
     for row in rows.exclude(address="").prefetch_related("territory"):
-        verdict = impact.contains(row.location)
+        verdict = impact.judge(row.location)
         if verdict or (verdict is None and row.origin != "stay"):
             yield (
                 Case(
@@ -113,7 +113,7 @@ def iter_victims(impact: Impact, found: list[Found]) -> Iterator[Found]:
     for case in (each for match in registry.OCCUPIED_HOMES for each in Case.objects.filter(match(situation))):
         own = case.phones.splitlines()
         is_listed = case.key in keys or not numbers.isdisjoint(own)
-        if case.name and not is_listed and impact.contains(case.location):
+        if case.name and not is_listed and impact.judge(case.location):
             identity = listing.describe(situation, case.name, own, case.location, "")
             draft = Case(key=f"victim:{case.pk}", kind=CaseKind.HOUSEHOLD, is_size_unknown=True, **identity)
             draft.territory_id = case.territory_id

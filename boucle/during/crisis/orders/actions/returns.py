@@ -69,7 +69,7 @@ def _add_stays(zone: Zone) -> None:
     situation = zone.room.situation
     impact = Impact(zone)
     stays = queries.select_cases(situation).filter(instruction="", key__startswith="stay:").exclude(address="")
-    from_zone = [each.pk for each in stays if impact.contains(each.location)]
+    from_zone = [each.pk for each in stays if impact.judge(each.location)]
     Case.objects.filter(pk__in=from_zone).update(zone=zone, instruction=Instruction.LEAVE)
     sharing.mark_ordered(situation=situation, case_ids=from_zone)
 
@@ -95,7 +95,7 @@ def _may_live_in(case: Case, impact: Impact) -> bool:
     """Somebody whose address could never be placed is not sent home while it may be in another zone."""
     if case.kind == CaseKind.ADDRESS:
         return False
-    verdict = impact.contains(case.location)
+    verdict = impact.judge(case.location)
     return (case.is_unlocated or case.location.is_guess) if verdict is None else verdict
 
 

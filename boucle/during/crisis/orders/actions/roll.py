@@ -5,7 +5,7 @@ from typing import Any
 
 import orjson
 from django.db import connection, transaction
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, OuterRef
 
 from boucle.during.cases import queries
 from boucle.during.cases.actions import listing, sharing, status
@@ -14,10 +14,12 @@ from boucle.during.cases.models import DOOR_FIELDS, Case, Listing, StatusUpdate
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.queries import select_orders_in_force
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.instructions import engine
+from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.orders import addresses
-from boucle.during.crisis.orders.actions import occupants, residents
+from boucle.during.crisis.orders.actions import occupants, releases, residents
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -36,8 +38,11 @@ ADDRESS_COLUMNS = ("territory_id", "key", "address", *DOOR_FIELDS, *COLUMNS)
 def list_cases(*, zone: Zone) -> None:
     if zone.kind == ZoneKind.EVACUATED:
         order_evacuation(zone=zone)
-    elif zone.kind == ZoneKind.CONFINED:
+    elif zone.is_order:
         order_confinement(zone=zone)
+    if zone.is_order:  # the streets that it names are now known not to be those of another order
+        for situation in (zone.room.situation, *queries.select_overlapping(zone.room.situation)):
+            releases.review(situation)
     if not zone.hazard:  # otherwise its approval does, once the alert that managers must hear refers to it
         occupants.confine_shelters(zone=zone)
 
@@ -60,29 +65,19 @@ def complete_evacuation(*, zone: Zone) -> None:
     impact = Impact(zone)
     _list_addresses(zone, impact)
     _order_unlisted(zone, [each for each in _build_named_cases(zone.room, impact) if not each[0].is_unlocated])
-    inside = [case.pk for case in zone.cases.filter(is_unlocated=True) if impact.contains(case.location)]
-    for chunk in status.iter_chunks(inside):
-        Case.objects.filter(pk__in=chunk).update(is_unlocated=False)
 
 
 @transaction.atomic
 def order_newcomers(*, zone: Zone) -> None:
     """List those who were recorded where the order was not known, such as on the standby laptop."""
-    outside = StatusUpdate.objects.filter(note=_format_outside_note(), at__gte=zone.created_at).values("case")
-    dismissed = queries.select_all(zone.room.situation).filter(Q(pk__in=outside) | Q(merged_into__in=outside))
-    keys = set(dismissed.values_list("key", flat=True))
-    _order_unlisted(zone, [each for each in _build_named_cases(zone.room, Impact(zone)) if each[0].key not in keys])
+    _order_unlisted(zone, _build_named_cases(zone.room, Impact(zone)))
 
 
 def _order_unlisted(zone: Zone, found: list[residents.Found]) -> None:
     instructed = queries.select_all(zone.room.situation).filter(queries.IS_NAMED).exclude(instruction="")
-    keys = set(instructed.values_list("key", flat=True))
+    keys = set(instructed.exclude(is_unlocated=True, instruction=Instruction.LEAVE).values_list("key", flat=True))
     with occupants.follow_shelters(zone.room):
         order_cases(zone, [each for each in found if each[0].key not in keys], [], is_late=True)
-
-
-def _format_outside_note() -> str:
-    return site_gettext("The address is outside the zone.")
 
 
 def release_lines(zone: Zone, lines: list[Stretch]) -> None:
@@ -94,14 +89,14 @@ def release_lines(zone: Zone, lines: list[Stretch]) -> None:
 
 @transaction.atomic
 def order_confinement(*, zone: Zone) -> None:
-    """Ask for news of the vulnerable people and the sites that must stay in. No team is sent out to their doors."""
+    """Ask for news of the vulnerable people and the sites that must stay in or get ready. No team goes there."""
     impact = Impact(zone)
     now = clock.now()
     found = [
         *residents.iter_sites(impact, impact.list_sites()),
         *residents.iter_people(impact, impact.select_near_people()),
     ]
-    drafts = [draft for draft, _cannot_leave in found]
+    drafts = [draft for draft, _cannot_leave in _drop_dismissed(zone, found)]
     for draft in drafts:
         draft.since = now
     stored = listing.add_cases(situation=actions.lock_room(zone.room).situation, drafts=drafts)
@@ -142,7 +137,7 @@ def place_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
             order_cases(zone, [(_build_shelter(zone.room, shelter), True)], [])
     if zones and not holders:
         for case in Case.objects.filter(situation__in=lists, key=f"shelter:{shelter.pk}").exclude(instruction=""):
-            remove_from_zone(case=case, user=user)
+            releases.note_outside(case=case, user=user)
 
 
 def order_cases(zone: Zone, found: list[residents.Found], again: list[int], *, is_late: bool = False) -> None:
@@ -152,10 +147,11 @@ def order_cases(zone: Zone, found: list[residents.Found], again: list[int], *, i
     """
     situation = zone.room.situation
     now = clock.now()
+    found = _drop_dismissed(zone, found)
     doors = addresses.Doors(situation)
     for draft, _cannot_leave in found:
+        draft.zone = zone
         doors.assign(draft)
-        draft.zone_id = zone.pk
         draft.instruction = Instruction.LEAVE.value
         draft.since = now
     stored = listing.add_cases(situation=situation, drafts=[draft for draft, _cannot_leave in found])
@@ -174,6 +170,24 @@ def order_cases(zone: Zone, found: list[residents.Found], again: list[int], *, i
     }
     presume_transport(stranded)
     status.announce(situation.pk)
+
+
+def _drop_dismissed(zone: Zone, found: list[residents.Found]) -> list[residents.Found]:
+    """Leave out those whom a member has said to live outside, unless their answer has this order all the same."""
+    situation = zone.room.situation
+    rows = queries.select_current(situation).filter(queries.IS_NAMED).exclude(outside_of=None)
+    dismissals = dict(rows.values_list("key", "outside_of")) if found else {}
+    if not dismissals:
+        return found
+    orders = instructions_queries.load_orders(situation)
+    key = instructions_queries.get_key(zone)
+
+    def is_dismissed(draft: Case) -> bool:
+        return draft.key in dismissals and not engine.decide(draft.location, orders, dismissals[draft.key]).is_inside(
+            key
+        )
+
+    return [each for each in found if not is_dismissed(each[0])]
 
 
 def presume_transport(case_ids: Collection[int]) -> None:
@@ -260,18 +274,3 @@ def _build_shelter(room: Room, shelter: Shelter) -> Case:
     return Case(
         key=f"shelter:{shelter.pk}", kind=CaseKind.ADDRESS, territory_id=shelter.territory_id, size=0, **identity
     )
-
-
-@transaction.atomic
-def remove_from_zone(*, case: Case, user: User) -> None:
-    """Record that a case's address is outside the zone, so that the order does not concern it."""
-    with occupants.follow_shelters(case.situation.room):
-        Case.objects.filter(queries.match_group(case)).update(
-            zone=None, instruction="", is_unlocated=False, street="", door=""
-        )
-    update = StatusUpdate(case=case, source=StatusSource.STAFF, user=user, at=clock.now())
-    update.note = _format_outside_note()
-    if (case.status, case.source) == (CaseStatus.TRANSPORT, StatusSource.ORDER):
-        update.status = CaseStatus.TO_WARN
-        update.seen_at = case.status_at
-    status.add_updates([update])

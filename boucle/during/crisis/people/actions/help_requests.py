@@ -10,8 +10,8 @@ from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, status
 from boucle.during.cases.enums import REQUEST, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
-from boucle.during.crisis.alerts.queries import select_orders_in_force
-from boucle.during.crisis.maps.impact import Impact
+from boucle.during.crisis.instructions import engine as instructions_engine
+from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.people.actions import new_cases, room
 from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.during.mutual_aid.enums import LIFT_THEME
@@ -72,12 +72,12 @@ def _list_together(situation: Situation, needs: QuerySet[Need]) -> list[Need]:
     rows: dict[Need, Case] = {}
     others = []
     errands = []
-    impacts = _load_orders(situation)
+    orders = instructions_queries.load_orders(situation)
     for need in needs.filter(contribution__situation=situation).prefetch_related("contribution__territory"):
         row = _build_row(need, situation)
         if need.is_lift or known_numbers.intersection(row.phones.splitlines()):
             others.append(need)
-        elif _must_be_followed(need, row, impacts):
+        elif _must_be_followed(need, row, orders):
             rows[need] = row
         else:
             errands.append(need.pk)
@@ -87,12 +87,8 @@ def _list_together(situation: Situation, needs: QuerySet[Need]) -> list[Need]:
     return others
 
 
-def _load_orders(situation: Situation) -> list[Impact]:
-    return list(map(Impact, select_orders_in_force(situation)))
-
-
-def _must_be_followed(need: Need, row: Case, orders: list[Impact]) -> bool:
-    may_be_inside = any(each.contains(row.location) is not False for each in orders)
+def _must_be_followed(need: Need, row: Case, orders: instructions_engine.Orders) -> bool:
+    may_be_inside = instructions_engine.decide(row.location, orders).may_have_to_leave
     return need.is_urgent or (may_be_inside and (bool(row.address) or need.is_lift))
 
 
@@ -125,7 +121,7 @@ def _save_row(need: Need) -> Case | None:
         return need.case
     described.situation = situation
     sure = queries.find_sure_match(described)
-    if not (sure or _must_be_followed(need, described, _load_orders(situation))):
+    if not (sure or _must_be_followed(need, described, instructions_queries.load_orders(situation))):
         Need.objects.filter(pk=need.pk).update(is_compared=True)
         return None
     [row] = _add_rows(situation, {need: described})
@@ -151,5 +147,5 @@ def _needs_transport(need: Need, row: Case) -> bool:
     if not need.is_lift:
         return False
     case = Case.objects.get(pk=row.root_id)
-    may_be_inside = case.is_evacuating or (not case.address and bool(_load_orders(case.situation)))
+    may_be_inside = case.is_evacuating or (not case.address and bool(instructions_queries.load_orders(case.situation)))
     return may_be_inside and case.status not in engine.OUT

@@ -12,10 +12,11 @@ from boucle.during.cases.actions import links, listing, reports, sharing, status
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
-from boucle.during.cases.models import Case
+from boucle.during.cases.models import DOOR_FIELDS, Case
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Declaration, Signal, Stay
 from boucle.during.crisis.orders import addresses
+from boucle.during.crisis.orders.actions import releases
 from boucle.during.crisis.signals.actions import dispatch as signals_dispatch
 from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.matching.actions import workflow
@@ -94,16 +95,20 @@ def add_rows(*, situation: Situation, rows: list[Case]) -> list[Case]:
 
 
 def change_address(*, row: Case, address: Address) -> None:
-    """Correct a row's address, and so its door. Only a member takes somebody out of a zone."""
+    """Correct a row's address, and so its door and its order."""
+    if not address.is_same_place(row.location):
+        row.outside_of = None
     row.location = address._replace(words=fit(Case, "address", address.words))
     zones = addresses.EvacuatedZones(row.situation)
     if row.zone is not None:
-        row.is_unlocated = not Impact(row.zone).contains(address)
+        row.is_unlocated = not Impact(row.zone).judge(address)
         zones.doors.assign(row)
     if row.is_unlocated or not row.is_evacuating:
         zones.place(row)
-    row.save(update_fields=["address", *links.ORDER_FIELDS])
+    row.save(update_fields=["address", "outside_of", *links.ORDER_FIELDS])
     share_with_evacuating(row.situation, [row])
+    releases.review(row.situation, Q(releases.IS_PERHAPS_INSIDE, pk=row.pk), drops_unused=False)
+    row.refresh_from_db(fields=["zone", "instruction", "is_unlocated", *DOOR_FIELDS])
     status.refresh([row.pk])
 
 
@@ -192,10 +197,10 @@ def share_with_evacuating(situation: Situation, rows: list[Case]) -> None:
 def _share_if_evacuated(case: Case, zones: addresses.EvacuatedZones) -> None:
     """List a new case in another crisis that evacuates its address. Residents choose no crisis: tell one that may."""
     is_unplaced = case.is_unlocated or not case.zone_id
-    zone = zones.find(case.location)
+    zone = zones.find(case.location, True, case.outside_of)
     if zone is None and is_unplaced:
         zone = zones.find_possible(case)
-    may_be_inside = case.origin == "self" and is_unplaced and bool(zones.impacts)
+    may_be_inside = case.origin == "self" and is_unplaced and bool(zones.own)
     if not ((zone or may_be_inside) and sharing.share_if_granted(situation=zones.situation, case=case)):
         return
     if zone:

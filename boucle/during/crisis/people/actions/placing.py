@@ -13,8 +13,7 @@ from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.models import AlertSubscriber, Message, Stay
-from boucle.during.crisis.orders import addresses
-from boucle.during.crisis.orders.actions import residents, roll
+from boucle.during.crisis.orders.actions import releases, residents, roll
 from boucle.during.crisis.people.actions import new_cases, room
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, params
@@ -25,7 +24,7 @@ from boucle.foundation.territories.addresses.values import Address
 
 @transaction.atomic
 def place_case(*, case: Case, chosen: Address, user: User | None) -> None:
-    """Keep the case's words, and give them this meaning. Only a member's answer takes it out of a zone."""
+    """Keep the case's words, and give them this meaning. Its order follows."""
     room.lock_list(situation=case.situation)
     address = case.location.confirm_as(chosen)._replace(words=case.address or chosen.words or chosen.line)
     for row in Case.objects.filter(queries.match_group(case), address=case.address):
@@ -35,11 +34,8 @@ def place_case(*, case: Case, chosen: Address, user: User | None) -> None:
     source = StatusSource.STAFF if user else StatusSource.SELF
     note = site_gettext("The address was placed.")
     status.add_updates([StatusUpdate(case=case, source=source, user=user, at=clock.now(), note=note)])
-    if not (user and case.is_evacuating):
-        return
-    if addresses.is_outside_every_order(case):
-        roll.remove_from_zone(case=case, user=user)
-    elif not case.is_unlocated and _cannot_leave_alone(case):
+    releases.tell_household(list(Case.objects.filter(queries.match_group(case))))
+    if user and case.is_evacuating and not case.is_unlocated and _cannot_leave_alone(case):
         roll.presume_transport([case.pk])
 
 

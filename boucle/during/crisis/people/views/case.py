@@ -14,7 +14,7 @@ from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, reports
 from boucle.during.cases.enums import MESSAGE, REQUEST, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.orders.actions import roll
+from boucle.during.crisis.orders.actions import releases
 from boucle.during.crisis.people import channels, display, maps, timeline, work
 from boucle.during.crisis.people.actions import access, calls, new_cases, splits
 from boucle.during.crisis.people.forms.cases import CountsForm, StatusForm
@@ -158,7 +158,7 @@ def act_on_case(request: HttpRequest, ctx: RoomContext, pk: int, verb: str) -> H
 
     commands: dict[str, Callable[[], object]] = {
         "claim": lambda: calls.claim(case=case, user=ctx.user),
-        "outside": lambda: roll.remove_from_zone(case=case, user=ctx.user),
+        "outside": lambda: releases.remove_from_zone(case=case, user=ctx.user),
         "link": lambda: splits.join(case=case, other=get_other(), user=ctx.user),
         "unlink": lambda: links.separate(case=case, other=get_other()),
         "request": link_request,

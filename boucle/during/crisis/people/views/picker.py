@@ -27,6 +27,7 @@ from boucle.foundation.situations.models import Situation
 ORDER_LABELS = {
     Verdict.LEAVE: gettext_lazy("This address is in the zone to evacuate"),
     Verdict.STAY: gettext_lazy("This address is under an order to stay indoors"),
+    Verdict.READY: gettext_lazy("This address is under an order to get ready to leave"),
 }
 MAX_FIELDS, MAX_TYPED = 4, 200
 SAME_COPY = timedelta(hours=12)  # a device renews its copy every minute, and each entry lists every case

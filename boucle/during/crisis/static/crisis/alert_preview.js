@@ -7,7 +7,8 @@
 
   function show() {
     const { event, headline, to } = form.elements;
-    const streets = to.value === 'streets' ? lines('streets').join(', ') : '';
+    const rows = [...form.querySelectorAll('.street-row [name$=_street]')].map(cell => cell.value.trim()).filter(Boolean);
+    const streets = to.value === 'streets' ? [...rows, ...lines('streets')].join(', ') : '';
     const title = headline.value || (event.value && `${event.selectedOptions[0].text} : ${streets || preview.dataset.place}`);
     const ticked = [...form.querySelectorAll('[name=ready]:checked')].map(box => box.parentElement.textContent.trim());
     const parts = [title, headline.value && streets, ...ticked, ...lines('steps')].filter(Boolean);

@@ -48,6 +48,7 @@ class CrisisDraft:
     form_key: UUID
     scenario: Scenario | None = None
     template: Template | None = None  # gives the public texts, if the scenario has no template
+    hazard: str = ""  # if the scenario has none
     communes: Sequence[Territory] = ()  # empty: the whole territory
     starts_at: datetime | None = None
     phone: str = ""  # to publish as the town's number
@@ -70,7 +71,7 @@ def start_crisis(*, territory: Territory, user: User, draft: CrisisDraft) -> Sit
     if same is not None and same.pk != draft.distinct_from and can_join(user, same):
         raise SameCrisisError(same)
     template = (draft.scenario and draft.scenario.template) or draft.template
-    hazard = draft.scenario.hazard if draft.scenario else ""
+    hazard = (draft.scenario and draft.scenario.hazard) or draft.hazard
     situation = moderation_situation.activate(
         territory=place,
         by=user,
@@ -81,6 +82,7 @@ def start_crisis(*, territory: Territory, user: User, draft: CrisisDraft) -> Sit
         form_key=draft.form_key,
         name=draft.name,
         nature=draft.nature,
+        hazard=hazard,
         end_review_on=clock.today() + END_REVIEW_DELAY,
     )
     if draft.phone:

@@ -2,8 +2,18 @@
 (() => {
   "use strict";
   const MAX_OPTIONS = 5;
-  const HOUSE = /^(\s*\d+(?: ?(?:bis|ter)|[a-z])?[ ,]+)?(.*?)(,? \d+\w?(?: ?(?:bte|\/).*)?)?$/i;
-  const listWords = text => text.normalize("NFD").replace(/[\u0300-\u036f]/g, "").toLowerCase().match(/[a-z0-9]+/g) || [];
+  const MAX_ABBREVIATION = 4; // letters, as in "bd" or "ste"
+  const fold = text => text.toLowerCase().replace(/œ/g, "oe").replace(/æ/g, "ae").normalize("NFD").replace(/[\u0300-\u036f]/g, "");
+  const listWords = text => fold(text).match(/[a-z0-9]+/g) || [];
+  const abbreviates = (typed, word) => typed.length <= MAX_ABBREVIATION && new RegExp(`^${[...typed].join(".*")}$`).test(word);
+
+  function isStartOf(typed, street) {
+    let next = 0;
+    for (const word of street.words) {
+      if (next < typed.length && (word.startsWith(typed[next]) || abbreviates(typed[next], word))) next += 1;
+    }
+    return next === typed.length;
+  }
 
   // The page must not move between the press of a button and its release.
   let released = Promise.resolve();
@@ -14,7 +24,6 @@
   });
 
   function suggest(field, box, streets) {
-    const sides = box.dataset.sides?.split("|");
     let active = -1;
 
     function findLine() {
@@ -22,14 +31,16 @@
       return [start, `${field.value}\n`.indexOf("\n", start)];
     }
 
+    // Only the server reads an address. This completes the end of the line, and leaves what comes before as it was typed.
     function listOptions(line) {
-      const [, before = "", name, after = ""] = sides ? ["", "", line] : HOUSE.exec(line);
-      const typed = listWords(name);
-      if (typed.join("").length < 3) return [];
-      const found = streets.filter(street => typed.every(word => street.words.some(each => each.startsWith(word))));
-      const exact = found.find(street => street.words.join() === typed.join());
-      const parts = exact && sides ? sides.map(side => `${exact.name} ${side}`) : [];
-      return [...parts, ...found.filter(street => street !== exact).map(street => before + street.name + after)];
+      for (const { index } of line.matchAll(/[\p{L}\d]+/gu)) {
+        const before = line.slice(0, index), typed = listWords(line.slice(index));
+        const wouldKeepAWord = /\b(?!bis|ter)\p{L}{3}[^,]*$/iu.test(before);
+        if (wouldKeepAWord || typed.join("").length < 3) continue;
+        const found = streets.filter(street => isStartOf(typed, street));
+        if (found.length) return found.filter(street => street.words.join() !== typed.join()).map(street => before + street.name);
+      }
+      return [];
     }
 
     function show(labels) {

@@ -3,7 +3,7 @@
 import pytest
 from django.conf import settings
 
-from boucle.during.crisis.alerts.subscribers import audience
+from boucle.during.crisis.alerts.subscribers.preview import preview_audience
 from boucle.foundation.sms.actions import receive
 from tests import gateways, scenes
 from tests.during.crisis.alerts.alerts_helpers import send
@@ -52,5 +52,5 @@ def test_numbers_that_the_gateway_cannot_text_are_counted_and_listed_as_calls(cr
         subscribe(crew, number)
     alert = send(crew)
     work()
-    preview = audience.preview_audience(alert)
+    preview = preview_audience(alert)
     assert (preview.channels["sms"], preview.channels["call"]) == (len(gateway.sent), alert.calls.count()) == (1, 2)

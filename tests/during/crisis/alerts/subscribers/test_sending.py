@@ -12,8 +12,9 @@ from boucle.during.crisis.alerts import exports, initial_data
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.display import AlertText
-from boucle.during.crisis.alerts.subscribers import audience, deliveries, queries
-from boucle.during.crisis.alerts.subscribers.actions import dispatch
+from boucle.during.crisis.alerts.subscribers import deliveries, queries, recipients
+from boucle.during.crisis.alerts.subscribers.actions import channels, dispatch
+from boucle.during.crisis.alerts.subscribers.preview import preview_audience
 from boucle.during.crisis.alerts.subscribers.queries import select_waiting_calls
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertSubscriber, ExternalAlert, PublicAlert
@@ -154,7 +155,7 @@ def test_the_preview_warns_of_the_daily_limit(crew, residents, gateway, client, 
 
 
 def test_queueing_resumes_after_a_failure_and_skips_nobody(crew, residents, gateway, monkeypatch):
-    monkeypatch.setattr(audience, "CHUNK_SIZE", 2)
+    monkeypatch.setattr(recipients, "CHUNK_SIZE", 2)
     send(crew)
     dispatch.queue_next_chunks()
     with monkeypatch.context() as broken, pytest.raises(ZeroDivisionError):
@@ -165,7 +166,7 @@ def test_queueing_resumes_after_a_failure_and_skips_nobody(crew, residents, gate
 
 
 def test_one_transaction_queues_thousands_of_sms_but_few_calls(crew, gateway, monkeypatch):
-    monkeypatch.setattr(dispatch, "MAX_SLOW_ROWS", 2)
+    monkeypatch.setattr(channels, "MAX_SLOW_ROWS", 2)
     shared = {"territory": crew.room.situation.territory, "created_at": clock.now(), "confirmed_at": clock.now()}
     AlertSubscriber.objects.bulk_create(
         AlertSubscriber(destination=f"+3363998{number:04}", channel=channel, language="fr", **shared)
@@ -227,7 +228,7 @@ def test_somebody_subscribed_twice_is_counted_and_phoned_once(crew):
         subscribe(crew, LANDLINE, AlertChannel.CALL, name=name, address=address)
     alert = send(crew)
     work()
-    assert audience.preview_audience(alert).channels["call"] == 2
+    assert preview_audience(alert).channels["call"] == 2
     assert [call.subscriber.name for call in alert.calls.all()] == ["Odette Essai", "Jean"]
     assert queries.count_reachable(AlertSubscriber.objects.all()) == ({"call": 1}, 0)
 

@@ -1,10 +1,10 @@
 """Queue an approved alert for its subscribers, and maintain the list of subscribers whom staff must phone."""
 
-import hashlib
 from collections import defaultdict
+from collections.abc import Callable
+from functools import partial
 from typing import Any
 
-from django.conf import settings
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q
 
@@ -12,32 +12,28 @@ from boucle.during.crisis import events
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.display import AlertText
 from boucle.during.crisis.alerts.subscribers import deliveries, queries
-from boucle.during.crisis.alerts.subscribers.audience import (
-    Audience,
-    Callees,
-    Recipient,
-    get_channel,
-    list_recipients,
-    load_subscribers,
-)
+from boucle.during.crisis.alerts.subscribers.actions import channels, instruct
+from boucle.during.crisis.alerts.subscribers.audience import Audience
+from boucle.during.crisis.alerts.subscribers.households import Households
+from boucle.during.crisis.alerts.subscribers.recipients import Recipient, get_channel, list_recipients, load_subscribers
 from boucle.during.crisis.enums import AlertChannel, CapMessageType, CapStatus
+from boucle.during.crisis.instructions.engine import Instruction
 from boucle.during.crisis.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert
-from boucle.foundation.core import clock, formatting, wakeup
-from boucle.foundation.messages.enums import Template
+from boucle.foundation.core import clock, wakeup
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.enums import ErrorType, Status
-from boucle.foundation.sms.models import MAX_PENDING, OutgoingSms
-
-MAX_SLOW_ROWS = 500  # in one transaction: an email, a call or a push is far slower to queue than an SMS
+from boucle.foundation.sms.models import MAX_PENDING, OptOut, OutgoingSms
 
 Group = tuple[str, AlertText, list[Recipient]]  # a channel, a text, and those who get it that way
 
 
 def start_dispatch(alert: PublicAlert, **kwargs: Any) -> None:
     """Start sending an alert, in the transaction that approves it. An exercise's alert is sent to nobody."""
+    if alert.follows is not None and alert.zone_id != alert.follows.zone_id:  # the streets that a return keeps
+        instruct.forget(deliveries.list_waiting(alert.follows))
     cancel_replaced(alert)
     if alert.status == CapStatus.ACTUAL and alert.room.situation.nature in PUBLIC_NATURES and not alert.is_silent:
         AlertDispatch.objects.create(alert=alert)
@@ -59,9 +55,7 @@ def _cancel_unsent(alert_id: int) -> None:
 
 def cancel_messages(alert_id: int) -> None:
     enqueue.cancel_batch(batch=deliveries.get_batch(alert_id))
-    deliveries.select_emails(alert_id).filter(next_at__isnull=False, taken_by="").update(
-        next_at=None, once={}, error_type=""
-    )
+    channels.cancel_emails(deliveries.select_emails(alert_id))
     AlertPush.objects.filter(alert=alert_id, next_at__isnull=False).update(next_at=None, status=Status.FAILED)
 
 
@@ -70,17 +64,26 @@ def queue_next_chunks() -> int:
     # No join: nearly every commit wakes this task for nothing, and the join is slow to build.
     dispatches = list(AlertDispatch.objects.filter(finished_at=None))
     for dispatch in dispatches:
-        audience = Audience(dispatch.alert)
-        recipients, next_id = _load_recipients(audience, after=dispatch.last_subscriber_id)
-        groups = _group_recipients(audience, recipients)
+        queue, next_id = _prepare_chunk(dispatch.alert, after=dispatch.last_subscriber_id)
         with transaction.atomic():
             unchanged = AlertDispatch.objects.filter(
                 pk=dispatch.pk, last_subscriber_id=dispatch.last_subscriber_id, finished_at=None
             )
             # If no row is updated, another worker took this chunk or the alert was replaced meanwhile.
-            if unchanged.update(last_subscriber_id=next_id or 0, finished_at=None if next_id else clock.now()):
-                _queue_recipients(dispatch.alert, groups)
+            if unchanged.update(last_subscriber_id=next_id or 0, finished_at=clock.now() if next_id is None else None):
+                queue()
     return len(dispatches)
+
+
+def _prepare_chunk(alert: PublicAlert, *, after: int) -> tuple[Callable[[], None], int | None]:
+    """Return the function that queues the next chunk, to call inside a transaction, and the id to resume from."""
+    if alerts_queries.get_zone(alert) is not None:
+        households = Households(alert)
+        sendings, next_id = instruct.plan_chunk(households, after=after)
+        return partial(instruct.queue_sendings, households, sendings), next_id
+    audience = Audience(alert)
+    recipients, next_id = _load_recipients(audience, after=after)
+    return partial(_queue_recipients, alert, _group_recipients(audience, recipients)), next_id
 
 
 def _load_recipients(audience: Audience, *, after: int) -> tuple[list[Recipient], int | None]:
@@ -92,14 +95,14 @@ def _load_recipients(audience: Audience, *, after: int) -> tuple[list[Recipient]
     for recipient in filter(audience.includes, subscribers):
         recipients.append(recipient)
         slow_count += get_channel(recipient, prefix) != AlertChannel.SMS
-        if slow_count == MAX_SLOW_ROWS:
+        if slow_count == channels.MAX_SLOW_ROWS:
             return recipients, recipient.id
     return recipients, next_id
 
 
 def queue_current_alerts(*subscriber_ids: int) -> None:
-    """Send the alerts in force to those who have just subscribed."""
-    for alert in queries.select_dispatched().exclude(type=CapMessageType.CANCEL):
+    """Send the alerts in force, then their instruction, to those who have just subscribed or given another address."""
+    for alert in queries.select_dispatched().filter(zone=None).exclude(type=CapMessageType.CANCEL):
         audience = Audience(alert)
         rows = list_recipients(AlertSubscriber.objects.filter(pk__in=subscriber_ids))
         recipients = list(filter(audience.includes, rows))
@@ -109,6 +112,13 @@ def queue_current_alerts(*subscriber_ids: int) -> None:
             batch=deliveries.get_batch(alert.pk), number__in=numbers, error=ErrorType.OPTED_OUT
         ).delete()
         _queue_recipients(alert, _group_recipients(audience, recipients))
+    own = AlertSubscriber.objects.filter(pk__in=subscriber_ids).values("destination")
+    refused = OutgoingSms.objects.filter(number__in=own, error=ErrorType.OPTED_OUT, batch__startswith="alert:")
+    resumed = refused.exclude(number__in=OptOut.objects.values("number"))
+    if lost := list(resumed.values_list("number", flat=True)):
+        resumed.delete()
+        instruct.forget(lost)
+    instruct.tell(subscriber_ids=subscriber_ids)
 
 
 def resume_alerts(sender: object, *, number: str, **kwargs: object) -> None:
@@ -129,7 +139,9 @@ def _group_recipients(audience: Audience, recipients: list[Recipient]) -> list[G
 
 
 def _queue_recipients(alert: PublicAlert, groups: list[Group]) -> None:
-    _add_calls(alert, [each for channel, _text, group in groups if channel == AlertChannel.CALL for each in group])
+    channels.add_calls(
+        alert, [each for channel, _text, group in groups if channel == AlertChannel.CALL for each in group]
+    )
     for channel, text, group in groups:
         if channel == AlertChannel.SMS:
             enqueue.enqueue_many(
@@ -140,77 +152,30 @@ def _queue_recipients(alert: PublicAlert, groups: list[Group]) -> None:
                 expires_at=alert.expires_at,
             )
         elif channel == AlertChannel.EMAIL:
-            OutgoingEmail.objects.bulk_create(
-                (_build_email(alert, text, each) for each in group), ignore_conflicts=True
-            )
+            context = _describe_email(alert, text)
+            emails = (channels.build_email(alert, each, text.language, context) for each in group)
+            OutgoingEmail.objects.bulk_create(emails, ignore_conflicts=True)
         elif channel == AlertChannel.PUSH:
-            _add_pushes(alert, group)
+            channels.add_pushes(alert, group)
     wakeup.wake_workers()
 
 
-def _add_calls(alert: PublicAlert, recipients: list[Recipient]) -> int:
-    """Put people on the alert's call list, each once, and return how many were added."""
-    count = 0
-    for start in range(0, len(recipients), MAX_SLOW_ROWS):
-        chunk = recipients[start : start + MAX_SLOW_ROWS]
-        listed = AlertSubscriber.objects.filter(
-            destination__in=[each.destination for each in chunk], calls__alert=alert
-        )
-        new = Callees(listed.values_list("destination", "name", "address")).add_new(chunk)
-        AlertCall.objects.bulk_create(
-            (AlertCall(alert=alert, subscriber_id=each.id, due_since=clock.now()) for each in new),
-            ignore_conflicts=True,
-        )
-        events.alert_calls_added.send(
-            AlertCall,
-            situation=alert.room.situation,
-            subscriber_ids=[each.id for each in new],
-            is_return=alert.type == CapMessageType.CANCEL and alert.zone_id is not None,
-        )
-        count += len(new)
-    return count
-
-
-def _add_pushes(alert: PublicAlert, recipients: list[Recipient]) -> None:
-    """Queue one notification per device, even if it subscribed in several territories."""
-    ids = {each.destination: each.id for each in recipients}
-    queued = set(alert.pushes.filter(subscriber__destination__in=ids).values_list("subscriber__destination", flat=True))
-    AlertPush.objects.bulk_create(
-        AlertPush(alert=alert, subscriber_id=pk, next_at=clock.now())
-        for device, pk in ids.items()
-        if device not in queued
-    )
-
-
-def _build_email(alert: PublicAlert, text: AlertText, recipient: Recipient) -> OutgoingEmail:
-    return OutgoingEmail(
-        template=Template.ALERT,
-        dedupe=f"{deliveries.get_batch(alert.pk)}:{hashlib.sha256(recipient.destination.encode()).hexdigest()}",
-        contact_id=recipient.contact_id,
-        language=text.language if text.language in dict(settings.LANGUAGES) else settings.LANGUAGE_CODE,
-        context={**_build_email_context(alert, text), "territory_id": alert.room.situation.territory_id},
-        once={"leave_path": queries.build_manage_path(recipient.id)},
-        is_bulk=True,
-        created_at=clock.now(),
-        next_at=clock.now(),
-    )
-
-
-def _build_email_context(alert: PublicAlert, text: AlertText) -> dict[str, str]:
-    # An email may be read days later.
-    published = formatting.format_compact_datetime(alert.sent_at or clock.now(), with_year=True)
+def _describe_email(alert: PublicAlert, text: AlertText) -> dict[str, str]:
     steps = [f"- {step}" for step in text.steps]
-    lines = [f"{text.headline} ({published})", ", ".join(text.streets), text.until, *steps, text.description]
-    return {
-        "subject": f"[{text.speaker}] {text.headline}",
-        "text": "\n".join(filter(None, lines)),
-        "path": text.link.removeprefix(settings.ORIGIN.rstrip("/")),
-        "expires_at": alert.expires_at.isoformat(),
-    }
+    return channels.build_email_context(
+        f"[{text.speaker}] {text.headline}",
+        [text.headline, ", ".join(text.streets), text.until, *steps, text.description],
+        link=text.link,
+        given_at=alert.sent_at or clock.now(),
+        expires_at=alert.expires_at,
+    )
 
 
 def rewrite_unsent(alert: PublicAlert, **kwargs: Any) -> None:
     """Update the text of an alert's queued SMS and emails, after a shelter that the alert names closes or reopens."""
+    if alerts_queries.get_zone(alert) is not None:
+        instruct.rewrite_unsent(alert)
+        return
     audience = Audience(alert)
     territory = alert.room.situation.territory
     concerned = AlertSubscriber.objects.filter(territory__in=audience.area.territory_ids)
@@ -218,7 +183,7 @@ def rewrite_unsent(alert: PublicAlert, **kwargs: Any) -> None:
         text = audience.get_text(language, place)
         subscribers = AlertSubscriber.objects.filter(language=language, territory=place)
         emails = deliveries.select_emails(alert.pk).filter(sent_at=None, contact__in=subscribers.values("contact"))
-        emails.update(context=_build_email_context(alert, text))
+        emails.update(context=_describe_email(alert, text))
         messages = OutgoingSms.objects.filter(
             batch=deliveries.get_batch(alert.pk), number__in=subscribers.values("destination")
         )
@@ -242,13 +207,20 @@ def _update_call_list(alert: PublicAlert) -> int:
     subscribers = AlertSubscriber.objects.filter(destination__in=unreached, confirmed_at__isnull=False)
     unlisted = subscribers.exclude(pk__in=alert.calls.values("subscriber"))
     rows = list_recipients(unlisted)
-    added = _add_calls(alert, list(filter(Audience(alert).includes, rows))) if rows else 0
+    added = channels.add_calls(alert, _keep_concerned(alert, rows)) if rows else 0
     reached = messages.filter(status__in=(Status.SENT, Status.DELIVERED), number=OuterRef("subscriber__destination"))
     needless = queries.select_waiting_calls().filter(Exists(reached), alert=alert)
     if dropped := list(needless.values_list("subscriber", flat=True)):
         needless.delete()
         events.alert_calls_dropped.send(AlertCall, situation=alert.room.situation, subscriber_ids=dropped)
     return added + len(dropped)
+
+
+def _keep_concerned(alert: PublicAlert, recipients: list[Recipient]) -> list[Recipient]:
+    if alerts_queries.get_zone(alert) is None:
+        return list(filter(Audience(alert).includes, recipients))
+    households = Households(alert)
+    return [each for each in recipients if households.decide(each).instruction != Instruction.NONE]
 
 
 def stop_expired() -> int:

@@ -10,8 +10,12 @@ from django.db import transaction
 from django.db.models import F
 
 from boucle.during.crisis.alerts import queries as alerts_queries
-from boucle.during.crisis.alerts.subscribers import web_push
+from boucle.during.crisis.alerts.display import AlertText
+from boucle.during.crisis.alerts.engine.own_messages import OwnMessage
+from boucle.during.crisis.alerts.subscribers import recipients, web_push
+from boucle.during.crisis.alerts.subscribers.actions import instruct
 from boucle.during.crisis.alerts.subscribers.audience import Audience
+from boucle.during.crisis.alerts.subscribers.households import Households
 from boucle.during.crisis.models import AlertPush, AlertSubscriber, PublicAlert
 from boucle.foundation.core import clock
 from boucle.foundation.core.http_client import FetchError
@@ -23,6 +27,9 @@ CLAIM_DURATION = timedelta(seconds=60)  # also the delay before a retry
 MAX_ATTEMPTS = 10
 GONE_STATUSES = (404, 410)  # the person has withdrawn the permission
 NO_ANSWER = 503
+INSTRUCTION_TAG = "instruction"  # a household has one, so each takes the place of the last
+
+Payloads = dict[str, dict[str, str]]  # by device
 
 
 def send_due_pushes() -> int:
@@ -34,14 +41,11 @@ def send_due_pushes() -> int:
         claimed = AlertPush.objects.filter(pk__in=[each.pk for each in pushes])
         claimed.update(next_at=clock.now() + CLAIM_DURATION, attempts=F("attempts") + 1)
     alerts = PublicAlert.objects.in_bulk({each.alert_id for each in pushes})
-    audiences = {pk: Audience(alert) for pk, alert in alerts.items()}
-    # Updates share the topic of the original alert, so that a phone that is switched off gets only the latest.
-    tags = {pk: alerts_queries.find_first_version(alert).uid.hex for pk, alert in alerts.items()}
     # Texts are built here, because a thread that queried the database would leave its connection open.
-    sendings = [
-        _prepare_sending(each.subscriber, alerts[each.alert_id], audiences[each.alert_id], tags[each.alert_id])
-        for each in pushes
-    ]
+    payloads = {
+        pk: _build_payloads(alert, [each for each in pushes if each.alert_id == pk]) for pk, alert in alerts.items()
+    }
+    sendings = [_prepare_sending(each.subscriber, alerts[each.alert_id], payloads[each.alert_id]) for each in pushes]
     with ThreadPoolExecutor(THREADS) as pool:
         statuses = list(pool.map(_send, sendings))
     with transaction.atomic():
@@ -50,21 +54,47 @@ def send_due_pushes() -> int:
     return len(pushes)
 
 
-def _prepare_sending(
-    subscriber: AlertSubscriber | None, alert: PublicAlert, audience: Audience, tag: str
-) -> Callable[[], int] | None:
-    ttl = int((alert.expires_at - clock.now()).total_seconds())
-    if subscriber is None or subscriber.push_keys is None or ttl <= 0:
-        return None
-    text = audience.get_text(subscriber.language, subscriber.territory_id)
-    payload = {
-        "title": f"{text.speaker}: {text.headline}",
-        # Instructions first: a phone shows only the first lines, and the list of streets may be long.
-        "body": "\n".join(filter(None, [*text.steps, text.paste_parts.streets])),
-        "url": text.link,
-        "tag": tag,
+def _build_payloads(alert: PublicAlert, pushes: list[AlertPush]) -> Payloads:
+    subscribers = AlertSubscriber.objects.filter(pk__in=[each.subscriber_id for each in pushes])
+    found = recipients.list_recipients(subscribers)
+    if alerts_queries.get_zone(alert) is not None:
+        households = Households(alert)
+        sendings = households.plan(found, is_forced=True)
+        return {each.recipient.destination: _describe_instruction(households.write(each)) for each in sendings}
+    audience = Audience(alert)
+    # Updates share the topic of the original alert, so that a phone that is switched off gets only the latest.
+    tag = alerts_queries.find_first_version(alert).uid.hex
+    return {
+        each.destination: _describe_alert(audience.get_text(each.language, each.territory_id), tag) for each in found
     }
-    return partial(web_push.send_push, subscriber.destination, subscriber.push_keys, payload, ttl=ttl)
+
+
+def _describe_instruction(message: OwnMessage) -> dict[str, str]:
+    title, *others = message.all_lines
+    return {
+        "title": f"{message.speaker}: {title}",
+        "body": "\n".join(others),
+        "url": message.link,
+        "tag": INSTRUCTION_TAG,
+    }
+
+
+def _describe_alert(text: AlertText, tag: str) -> dict[str, str]:
+    # Instructions first: a phone shows only the first lines, and the list of streets may be long.
+    body = "\n".join(filter(None, [*text.steps, text.paste_parts.streets]))
+    return {"title": f"{text.speaker}: {text.headline}", "body": body, "url": text.link, "tag": tag}
+
+
+def _prepare_sending(
+    subscriber: AlertSubscriber | None, alert: PublicAlert, payloads: Payloads
+) -> Callable[[], int] | None:
+    expires_at = instruct.get_expiry(alert) if alert.zone_id else alert.expires_at
+    ttl = int((expires_at - clock.now()).total_seconds())
+    if subscriber is None or subscriber.push_keys is None or subscriber.destination not in payloads or ttl <= 0:
+        return None
+    return partial(
+        web_push.send_push, subscriber.destination, subscriber.push_keys, payloads[subscriber.destination], ttl=ttl
+    )
 
 
 def _send(sending: Callable[[], int] | None) -> int:

@@ -16,7 +16,8 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis import events
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.subscribers import queries
-from boucle.during.crisis.alerts.subscribers.actions import dispatch
+from boucle.during.crisis.alerts.subscribers.actions import dispatch, instruct
+from boucle.during.crisis.alerts.subscribers.households import get_call_name
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.mutual_aid.register import remarks
@@ -238,6 +239,7 @@ def remove_subscribers(subscribers: QuerySet[AlertSubscriber]) -> int:
     Contact.objects.filter(pk__in=contact_ids).delete()
     # A number has one call for all its subscriptions, so another may have to take it over.
     for other in AlertSubscriber.objects.filter(destination__in=awaited, confirmed_at__isnull=False):
+        instruct.forget([get_call_name(other.destination, other.pk)])
         dispatch.queue_current_alerts(other.pk)
     return count
 

@@ -6,7 +6,7 @@ from typing import Any
 import numpy as np
 import shapely
 
-from boucle.during.crisis.maps.engine import areas
+from boucle.during.crisis.geometry import areas
 
 METRE = 1 / 111_195  # in degrees of latitude
 MARGIN_METRES = 50  # the same as for alerts: an address is a point, and a drawing is rough

@@ -3,9 +3,11 @@
 import re
 from collections.abc import Iterable
 
+from boucle.during.crisis.enums import ZoneKind
 from boucle.foundation.core.text import fold
 
-EVACUATE, SHELTER = "Evacuate", "Shelter"  # CAP response types
+EVACUATE, SHELTER, PREPARE = "Evacuate", "Shelter", "Prepare"  # CAP response types
+BY_KIND = {ZoneKind.EVACUATED.value: EVACUATE, ZoneKind.CONFINED.value: SHELTER, ZoneKind.READY.value: PREPARE}
 CLAUSE_BREAK = re.compile(r"[.!?;\n]")
 ORDERS = {
     EVACUATE: re.compile(

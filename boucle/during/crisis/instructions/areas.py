@@ -7,7 +7,7 @@ from functools import cached_property
 
 import shapely
 
-from boucle.during.crisis.maps.engine import areas, shapes
+from boucle.during.crisis.geometry import areas, shapes
 from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.foundation.territories.addresses.areas import Area
 from boucle.foundation.territories.addresses.values import Stretch

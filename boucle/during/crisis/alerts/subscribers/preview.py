@@ -1,0 +1,158 @@
+"""Count whom a draft alert would reach, for its approver."""
+
+import math
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from boucle.during.crisis.alerts.subscribers import recipients
+from boucle.during.crisis.alerts.subscribers.audience import Audience
+from boucle.during.crisis.alerts.subscribers.households import Households, Sending
+from boucle.during.crisis.alerts.subscribers.recipients import Callees, Recipient
+from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.instructions.engine import Answer, Instruction
+from boucle.during.crisis.models import PublicAlert
+from boucle.foundation.core import formatting, sms
+from boucle.foundation.messages import queries as messages_queries
+from boucle.foundation.sms import backends as sms_backends
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.enums import ErrorType
+from boucle.foundation.sms.models import OptOut
+from boucle.foundation.territories.addresses.values import Address
+
+
+@dataclass
+class Preview:
+    territory_id: int
+    gateway_error: ErrorType | None
+    channels: Counter[str] = field(default_factory=Counter)
+    segments: int = 0  # billed SMS
+    unlocated: int = 0
+    left_out: int = 0  # subscribers in the evacuated areas that the alert leaves out
+    withheld: int = 0  # see `Households.is_withheld`
+    dropped: int = 0  # subscribers who were in the previous version's area but are not in this one
+    example: str = ""  # of an order: the SMS for its first street
+    conditional_example: str = ""
+
+    @property
+    def cost(self) -> Decimal:
+        return sms_queries.compute_cost(self.segments)
+
+    @property
+    def sms_duration(self) -> str:
+        count = self.channels[AlertChannel.SMS]
+        rate = sms_backends.get_rate() if count else 0
+        return formatting.format_duration(math.ceil(count / rate / 60)) if rate else ""
+
+    @property
+    def email_duration(self) -> str:
+        """Empty unless the mail server's rate is known."""
+        minutes = math.ceil(self.channels[AlertChannel.EMAIL] / messages_queries.MICROSOFT_PER_MINUTE)
+        return formatting.format_duration(minutes) if minutes and messages_queries.uses_microsoft() else ""
+
+    @property
+    def exceeds_email_limit(self) -> bool:
+        is_over = self.channels[AlertChannel.EMAIL] > messages_queries.MICROSOFT_PER_DAY
+        return is_over and messages_queries.uses_microsoft()
+
+    @property
+    def exceeds_limit(self) -> bool:
+        return bool(self.segments) and not sms_queries.get_usage().allows(self.segments, self.territory_id)
+
+
+def preview_audience(alert: PublicAlert) -> Preview:
+    sender_id = alert.room.situation.territory_id
+    preview = Preview(sender_id, sms_queries.get_blocking_error(sender_id))
+    skipped = set(OptOut.objects.values_list("number", flat=True))
+    if alert.proposal:
+        _count_households(preview, Households(alert), skipped)
+    else:
+        _count_audience(preview, Audience(alert), skipped)
+    return preview
+
+
+def _count_audience(preview: Preview, audience: Audience, skipped: set[str]) -> None:
+    prefix = sms_queries.get_reachable_prefix()
+    callees = Callees()
+    after: int | None = 0
+    while after is not None:
+        found, after = recipients.load_subscribers(after)
+        to_call = []
+        for recipient in found:
+            if not audience.covers(recipient):
+                preview.dropped += any(each.includes(recipient) for each in audience.earlier_areas[:1])
+            elif audience.leaves_out(recipient):
+                preview.left_out += 1
+            elif (channel := recipients.get_channel(recipient, prefix)) == AlertChannel.CALL:
+                to_call.append(recipient)
+            elif recipient.destination not in skipped:
+                skipped.add(recipient.destination)
+                _count_recipient(preview, audience, recipient, channel)
+        for recipient in callees.add_new(to_call):
+            _count_recipient(preview, audience, recipient, AlertChannel.CALL)
+
+
+def _count_recipient(preview: Preview, audience: Audience, recipient: Recipient, channel: str) -> None:
+    preview.channels[channel] += 1
+    preview.unlocated += audience.area.judge(recipient) is None
+    if channel == AlertChannel.SMS:
+        preview.segments += audience.get_text(recipient.language).subscriber_sms.size.texts
+
+
+def _count_households(preview: Preview, households: Households, skipped: set[str]) -> None:
+    preview.example = _write_example(households)
+    segments: dict[str, int] = {}
+    for sending in _iter_sendings(preview, households, skipped):
+        is_conditional = Instruction.UNSURE in sending.instructions
+        preview.channels[sending.channel] += 1
+        preview.unlocated += is_conditional
+        if sending.channel == AlertChannel.SMS:
+            text = households.write_sms(sending)
+            if text not in segments:
+                segments[text] = sms.measure_message(text).texts
+            preview.segments += segments[text]
+        if is_conditional and not preview.conditional_example:
+            answer = next(each for _home, each in sending.homes if each.possible)
+            preview.conditional_example = _write_sms(households, answer, Address())
+
+
+def _iter_sendings(preview: Preview, households: Households, skipped: set[str]) -> Iterator[Sending]:
+    callees = Callees()
+    after: int | None = 0
+    while after is not None:
+        found, after = households.load_chunk(after)
+        preview.left_out += _count_evacuees(households, found)
+        for sending in households.plan(found):
+            if households.is_withheld(sending):
+                preview.withheld += 1
+            elif sending.channel == AlertChannel.CALL:
+                yield from [sending] if callees.add_new([sending.recipient]) else []
+            elif sending.recipient.destination not in skipped:
+                skipped.add(sending.recipient.destination)
+                yield sending
+
+
+def _count_evacuees(households: Households, found: list[Recipient]) -> int:
+    """Count those of the draft's area who keep an order to leave instead."""
+    order = households.announced.orders[households.announced.current_key]
+    if order.instruction == Instruction.LEAVE and not order.ended_at:
+        return 0
+    answers = map(households.decide, found)
+    return sum(each.instruction == Instruction.LEAVE and bool(each.is_inside(order.key)) for each in answers)
+
+
+def _write_example(households: Households) -> str:
+    order = households.announced.orders[households.announced.current_key]
+    verdicts = {order.key: True}
+    ended = Answer(Instruction.RETURN, ended=order, verdicts=verdicts)
+    answer = ended if order.ended_at else Answer(order.instruction, order, verdicts=verdicts)
+    streets = [each.street for each in order.area.stretches] or sorted(order.area.street_counts)
+    return _write_sms(households, answer, Address(street="".join(streets[:1])))
+
+
+def _write_sms(households: Households, answer: Answer, home: Address) -> str:
+    alert = households.announced.current
+    assert alert is not None
+    message = households.write_answer(answer, [home], alert.texts[0]["language"])
+    return households.compose_sms(households.sign(message, alert, alert.room.situation.territory_id))

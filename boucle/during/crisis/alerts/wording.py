@@ -1,0 +1,161 @@
+"""Say a household's answer in its language, with the words of the alerts that announce its orders."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from boucle.during.crisis.alerts import display, translations
+from boucle.during.crisis.alerts.engine import phrases
+from boucle.during.crisis.alerts.engine.own_messages import OwnMessage
+from boucle.during.crisis.instructions.engine import Answer, Instruction, Order
+from boucle.during.crisis.models import PublicAlert
+from boucle.foundation.territories.addresses.values import Address, Stretch
+
+# The standard phrases that give each instruction. The first is used if the alert has none of them.
+LEADING_STEPS = {
+    Instruction.LEAVE: ("leave", "heights"),
+    Instruction.STAY: ("inside", "upstairs", "eye"),
+    Instruction.READY: (phrases.GET_READY,),
+}
+MAX_SHORT_STREETS = 3
+
+
+@dataclass(frozen=True)
+class Words:
+    """An order, or its end, in one language."""
+
+    instruction: str
+    subject: str  # the hazard, or "End of the evacuation"
+    shelters: Sequence[str] = ()
+    free: Sequence[str] = ()
+    advice: Sequence[str] = ()
+    description: str = ""
+
+
+@dataclass
+class Wording:
+    """`alerts` has the latest alert of each order, by its key. It remembers each text, so use one for many readers."""
+
+    alerts: Mapping[str, PublicAlert]
+    _words: dict[tuple[str, str], Words] = field(default_factory=dict)
+
+    def write(self, answer: Answer, homes: Sequence[Address], language: str, *, tells_end: bool = False) -> OwnMessage:
+        """The `homes` all have this answer. With `tells_end`, it adds that an order has ended. It has no sender yet."""
+        language = language if language in phrases.load_phrases()["languages"] else phrases.DEFAULT_LANGUAGES[0]
+        if answer.instruction == Instruction.NONE:
+            title = phrases.get_phrase("no_order", language)
+            streets = _name_streets(homes)
+            return OwnMessage(language, "", title, [_join(title, streets, language) if streets else title])
+        if answer.instruction == Instruction.UNSURE:
+            message = self._write_conditions(answer, homes, language)
+        else:
+            message = self._write_order(answer.order or answer.ended, answer, homes, language)
+        if not (tells_end and answer.ended and answer.orders):
+            return message
+        end = self._name_subject(answer.ended, answer, homes, language)
+        short_lines = [*message.short_lines, end] if message.short_lines else []
+        return replace(message, lines=[*message.lines, end], short_lines=short_lines)
+
+    def _write_order(self, order: Order | None, answer: Answer, homes: Sequence[Address], language: str) -> OwnMessage:
+        assert order is not None
+        words = self._get_words(order, language)
+        lines = [words.instruction, self._name_subject(order, answer, homes, language), *words.shelters, *words.free]
+        return OwnMessage(
+            language=language,
+            speaker="",
+            title=f"{words.instruction} {words.subject}".strip(),
+            lines=list(filter(None, lines)),
+            advice=words.advice,
+            has_free_text=bool(words.free),
+            description=words.description,
+        )
+
+    def _write_conditions(self, answer: Answer, homes: Sequence[Address], language: str) -> OwnMessage:
+        lines = []
+        short_lines = []
+        for order in answer.possible:
+            places = _list_places(order, homes, language)
+            lines.append(self._write_condition(order, ", ".join(places), language))
+            cut = "…" if places[MAX_SHORT_STREETS:] else ""
+            short_lines.append(self._write_condition(order, ", ".join(places[:MAX_SHORT_STREETS]) + cut, language))
+        words = [self._get_words(each, language) for each in answer.orders]
+        ending = [", ".join(dict.fromkeys(each.subject for each in words))]
+        if answer.order:
+            ending.insert(0, _join(phrases.get_phrase("otherwise", language), words[-1].instruction, language))
+        shelters = list(dict.fromkeys(step for each in words for step in each.shelters))
+        return OwnMessage(language, "", ending[-1], [*lines, *ending], shelters, [*short_lines, *ending])
+
+    def _write_condition(self, order: Order, places: str, language: str) -> str:
+        condition = phrases.get_phrase("if_in", language).format(place=places)
+        return _join(condition, self._get_words(order, language).instruction, language)
+
+    def _name_subject(self, order: Order, answer: Answer, homes: Sequence[Address], language: str) -> str:
+        streets = _name_streets(homes) if answer.is_inside(order.key) else ""
+        places = streets or ", ".join(_list_places(order, homes, language))
+        return _join(self._get_words(order, language).subject, places, language)
+
+    def _get_words(self, order: Order, language: str) -> Words:
+        if (order.key, language) not in self._words:
+            self._words[order.key, language] = _read_words(order, self.alerts.get(order.key, order.alert), language)
+        return self._words[order.key, language]
+
+
+def _read_words(order: Order, alert: PublicAlert | None, language: str) -> Words:
+    leading = _list_leading_steps(order, language)
+    if alert is None:
+        return Words(leading[0], _name_order(order, phrases.get_event_label(order.zone.hazard, language), language))
+    stored = translations.complete(alert, language)
+    text = display.build_alert_text(alert, stored)
+    steps = [each for each in text.steps if each not in stored.get("general_steps", ())]
+    # The end of an order to stay in has no all-clear while another danger remains.
+    instruction = next((each for each in steps if each in leading), "" if order.ended_at else leading[0])
+    standard = {label for _code, label in phrases.list_presets("steps", language)}
+    shelters = [each for each in steps if each.startswith(phrases.format_shelter_step("", language))]
+    headline = [text.headline] if translations.has_own_headline(alert) else []
+    return Words(
+        instruction=instruction,
+        subject=_name_order(order, text.event, language),
+        shelters=shelters,
+        free=[*headline, *(each for each in steps if each not in standard and each not in shelters)],
+        advice=[each for each in steps if each in standard and each != instruction],
+        description=text.description,
+    )
+
+
+def _list_leading_steps(order: Order, language: str) -> list[str]:
+    if order.ended_at is None:
+        return phrases.list_step_labels(LEADING_STEPS[order.instruction], language)
+    return phrases.list_step_labels([phrases.GO_HOME if order.zone.is_evacuation else phrases.ALL_CLEAR], language)
+
+
+def _name_order(order: Order, hazard: str, language: str) -> str:
+    return phrases.get_phrase(f"{order.zone.kind}_over", language) if order.ended_at else hazard
+
+
+def _name_streets(homes: Sequence[Address]) -> str:
+    """Empty unless each has a street."""
+    names = [each.likeliest.street for each in homes]
+    return ", ".join(dict.fromkeys(names)) if all(names) else ""
+
+
+def _list_places(order: Order, homes: Sequence[Address], language: str) -> list[str]:
+    """A reader whose number is not known needs only the rows of their own street."""
+    area = order.area
+    if area.drawing is not None or not area.stretches:
+        return [order.zone.where if order.zone else display.format_area(order.alert)]
+    keys = {each.street_key for each in homes}
+    own = [each for each in area.stretches if each.street_key in keys]
+    is_enough = all(map(area.names_street, homes))
+    return [_format_row(each, language) for each in (own if own and is_enough else area.stretches)]
+
+
+def _format_row(stretch: Stretch, language: str) -> str:
+    if language == phrases.DEFAULT_LANGUAGES[0] or not stretch.side:
+        return stretch.label
+    last = str(stretch.last) if stretch.has_end else "…"
+    numbers = f"{stretch.first or 1}-{last}" if stretch.has_range else ""
+    remark = f"({stretch.remark})" if stretch.remark else ""
+    return " ".join(filter(None, [stretch.street, phrases.get_phrase(stretch.side, language), numbers, remark]))
+
+
+def _join(label: str, detail: str, language: str) -> str:
+    return phrases.join_with_colon(label, detail, language)

@@ -1,0 +1,1 @@
+"""The shapes of zones and of alerts. No database access."""

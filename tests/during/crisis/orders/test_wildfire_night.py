@@ -1,0 +1,135 @@
+"""Le Plan-de-la-Tour has no address base when a fire evacuates four streets and keeps two indoors."""
+
+import csv
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from boucle.during.cases.models import Case
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
+from boucle.during.crisis.enums import AlertChannel
+from boucle.foundation.core import phones, sms
+from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.territories.addresses import actions as addresses_actions
+from tests.conftest import SHARED
+from tests.during.crisis.alerts.subscribers.helpers import subscribe
+from tests.during.crisis.people.live_list_helpers import register
+from tests.factories import address_towns, orders, rooms, territories
+from tests.factories.lesson_pages import client_for
+from tests.html_forms import submit
+from tests.sweeps import channels
+
+pytestmark = [pytest.mark.essential, pytest.mark.shared, pytest.mark.usefixtures("gateway")]
+CASE = SHARED / "data/cases/round7/night"
+COMMUNE = territories.commune("83094", "Le Plan-de-la-Tour", "83120", 3000, 43.34, 6.55, ("FR",))
+EVACUATED = "hameau des Gastons\nchemin des Arbousiers\nimpasse des Cigales\nroute du Muy"
+MARTIN, BLANC, ARNAUD, NGUYEN, GARCIA = (f"+336399810{end}" for end in ("05", "11", "16", "18", "21"))
+GERMAN, DUTCH = "+33639981050", "+33639981051"
+
+
+def read_rows(name):
+    return list(csv.reader((CASE / name).read_text(encoding="utf-8").splitlines(), delimiter=";"))[1:]
+
+
+def take_texts():
+    while dispatch.queue_next_chunks():
+        pass
+    waiting = OutgoingSms.objects.filter(batch__startswith="alert:").exclude(next_at=None)
+    rows = list(waiting.values_list("number", "text"))
+    waiting.update(next_at=None, status="sent")
+    assert len(rows) == len(dict(rows))
+    return dict(rows)
+
+
+class Night:
+    def __init__(self):
+        self.place = address_towns.open_commune(territories.FRANCE, COMMUNE)
+        self.crew = rooms.crew(place=self.place)
+        self.mayor = client_for(self.crew.mayor)
+        for name, written, address in read_rows("abonnes.csv"):
+            channel = AlertChannel.SMS if written.startswith("06") else AlertChannel.CALL
+            subscribe(self.crew, phones.to_e164(written, "FR"), channel, name=name, address=address)
+        for number, language in ((GERMAN, "de"), (DUTCH, "nl")):
+            subscribe(self.crew, number, address="850 route du Muy", language=language)
+        rows = read_rows("registre.csv")
+        register(self.crew, *((f"{row[1]} {row[0]}", row[3], (row[2].replace(" ", ""),)) for row in rows))
+
+    def give(self, streets, **fields):
+        return orders.give_order(self.mayor, self.crew.room, streets=streets, **fields)
+
+    def give_both(self):
+        self.evacuation = self.give(EVACUATED)
+        self.give("avenue des Lauriers\nrue des Oliviers", kind="confined")
+        return take_texts()
+
+    def find(self, name):
+        return Case.objects.filter(name=name, merged_into=None).first()
+
+
+@pytest.fixture
+def night(db):
+    return Night()
+
+
+def test_each_mobile_gets_its_own_order_alone(night):
+    texts = night.give_both()
+    said = [channels.read(texts[each]) for each in (MARTIN, BLANC, ARNAUD, NGUYEN, GARCIA)]
+    assert said == ["leave", "leave", "stay", "stay", "unsure"]
+    assert channels.read_script(night.mayor, night.find("Henriette Bonnet")) == "stay"
+    assert channels.read_public_check(night.place, "12 av des Lauriers") == "stay"
+
+
+def test_a_message_gives_the_instruction_then_the_readers_street_in_their_language(night):
+    texts = night.give_both()
+    assert texts[MARTIN].index("Quittez") < texts[MARTIN].index("chemin des Arbousiers")
+    assert "Muy" not in texts[MARTIN]
+    assert ("Verlassen Sie" in texts[GERMAN], "Verlaat" in texts[DUTCH]) == (True, True)
+    assert max(sms.measure_message(each).texts for each in texts.values()) <= 2
+
+
+def test_free_text_without_a_translation_follows_the_standard_phrases_as_written(night):
+    night.give(EVACUATED, steps="Passez par le stade.")
+    text = take_texts()[GERMAN]
+    assert text.index("Verlassen Sie") < text.index("Passez par le stade.")
+
+
+def test_loading_the_base_releases_people_and_tells_only_them(night):
+    night.give_both()
+    assert night.find("Jeanne Petit").is_unlocated
+    addresses_actions.load_addresses(paths=[CASE / "adresses-83.csv"])
+    texts = take_texts()
+    assert channels.read(texts[GARCIA]) == "none"
+    assert not texts.keys() & {MARTIN, ARNAUD, NGUYEN}
+    assert not Case.objects.filter(name="Jeanne Petit", is_unlocated=True)
+    assert not night.find("Paul Martin").is_unlocated
+
+
+def test_a_members_lives_outside_is_kept_when_a_street_is_added(night):
+    night.give_both()
+    case = night.find("Jeanne Petit")
+    submit(night.mayor, reverse("crisis:party", args=[case.situation_id, case.pk]), "Habite hors de la zone")
+    night.give("rue des Oliviers", zone=night.evacuation)
+    assert night.find("Jeanne Petit").instruction == ""
+    assert channels.read(take_texts()[NGUYEN]) == "leave"
+
+
+def test_a_partial_return_gives_one_instruction_each(night):
+    night.give_both()
+    night.give("rue des Oliviers", zone=night.evacuation)
+    take_texts()
+    orders.order_return(night.mayor, night.evacuation, ["chemin des Arbousiers", "rue des Oliviers"])
+    texts = take_texts()
+    assert (channels.read(texts[MARTIN]), channels.read(texts[NGUYEN]), BLANC in texts) == ("return", "stay", False)
+
+
+def test_get_ready_becomes_an_evacuation_in_one_step(night):
+    zone = night.give(EVACUATED, kind="ready")
+    assert channels.read(take_texts()[BLANC]) == "ready"
+    assert not Case.objects.filter(instruction="leave")
+    page = reverse("crisis:zone", args=[zone.room_id, zone.pk])
+    review = submit(night.mayor, page, "Évacuer maintenant", follow=True)
+    submit(night.mayor, review, approve="", override_reason="Seul de garde")
+    assert channels.read(take_texts()[BLANC]) == "leave"
+    assert night.find("Georges Blanc").instruction == "leave"
+    assert "Préparez-vous" not in Client().get(f"/t/{night.place.slug}/").text

@@ -1,0 +1,207 @@
+"""Every channel gives a household the ledger's answer, and no other, with or without an address base."""
+
+import itertools
+from dataclasses import dataclass
+from datetime import timedelta
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from boucle.during.cases import queries as cases_queries
+from boucle.during.cases.models import Case
+from boucle.during.crisis.alerts.subscribers import web_push
+from boucle.during.crisis.alerts.subscribers.actions import dispatch, push
+from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.instructions import engine
+from boucle.during.crisis.models import AlertSubscriber
+from boucle.foundation.core import clock
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.territories.addresses import reader, street_lines
+from boucle.foundation.territories.addresses.areas import Area
+from tests import tiers
+from tests.during.crisis.alerts.subscribers.helpers import subscribe
+from tests.factories import address_towns, orders, rooms
+from tests.html_forms import submit
+from tests.sweeps import channels
+from tests.town.ledger import KINDS
+
+pytestmark = pytest.mark.essential
+
+LINES = {"even": "rue du Lavoir côté pair", "lavoir": "rue du Lavoir", "four": "rue du Four"}
+# For each address: its street, and whether it is in each of the `LINES`. None: even its words cannot tell.
+HOMES = {
+    "2 rue du Lavoir": ("lavoir", True, True, False),
+    "4 bis rue du Lavoir": ("lavoir", True, True, False),
+    "chez M. Roux, 3 rue du Lavoir": ("lavoir", False, True, False),
+    "lot 3 rue du Lavoir": ("lavoir", None, True, False),
+    "1 rue du Four": ("four", False, False, True),
+    "1 chemin de la Côte": ("côte", False, False, False),
+    "derrière l’église": ("", None, None, None),
+}
+STREETS = {"even": "lavoir", "lavoir": "lavoir", "four": "four"}
+
+
+@dataclass
+class Given:
+    instruction: str
+    line: str
+    has_ended: bool = False
+    zone: object = None
+
+
+def expect(address, given, *, has_base):
+    """With no base, a street that no order names may be another spelling of one that is named."""
+    street, *inside = HOMES[address]
+    is_known = has_base or street in {STREETS[each.line] for each in given}
+    verdicts = [(each, dict(zip(LINES, inside, strict=True))[each.line] if is_known else None) for each in given]
+    for instruction in KINDS:
+        found = {verdict for each, verdict in verdicts if each.instruction == instruction and not each.has_ended}
+        if True in found or None in found:
+            return instruction if True in found else "unsure"
+    return "return" if any(verdict is not False for _each, verdict in verdicts) else "none"
+
+
+@pytest.mark.parametrize("has_base", [True, False])
+def test_the_answer_is_the_ledgers_for_any_three_orders(db, has_base):
+    town, now = address_towns.nantua(has_base=has_base), clock.now()
+    areas = {name: Area(town, tuple(street_lines.read_stretches([line], town))) for name, line in LINES.items()}
+    homes = {words: reader.read_address(words, town) for words in HOMES}
+    choices = [Given(*each) for each in itertools.product(KINDS, LINES, (False, True))]
+    wrong = []
+    for given in itertools.chain(*(itertools.product(choices, repeat=count) for count in (1, 2, 3))):
+        built = [
+            engine.Order(
+                str(at), engine.Instruction(each.instruction), areas[each.line], now, now if each.has_ended else None
+            )
+            for at, each in enumerate(given)
+        ]
+        in_force = engine.Orders(built, returns_since=now - timedelta(days=1))
+        answers = {words: engine.decide(home, in_force).instruction for words, home in homes.items()}
+        wrong += [(given, words) for words in HOMES if answers[words] != expect(words, given, has_base=has_base)]
+    assert wrong[:3] == []
+
+
+STORIES = {
+    "opposite orders": "leave four, stay lavoir, base, end 0, end 1",
+    "one side": "stay lavoir, leave even, ready four, base, end 1",
+    "a graver order ends first": "ready lavoir, stay four, leave four, end 2, base, end 1",
+    "with a base": "base, stay lavoir, leave even, leave four, end 1, end 0",
+    "the same order twice": "leave even, leave lavoir, end 0, stay four, end 1",
+}
+
+
+class Town:
+    """Each home has a mobile, an email address, a browser and a landline."""
+
+    def __init__(self, monkeypatch):
+        self.place = address_towns.nantua(has_base=False)
+        self.crew = rooms.crew(place=self.place)
+        self.mayor = Client()
+        self.mayor.force_login(self.crew.mayor)
+        self.given, self.has_base, self.pushed = [], False, {}
+        self.received = {address: {} for address in HOMES}  # the last message of each channel
+        monkeypatch.setattr(web_push, "send_push", self._receive_push)
+        for at, address in enumerate(HOMES):
+            subscribe(self.crew, f"+3363998010{at}", address=address, language=("fr", "de", "nl")[at % 3])
+            subscribe(self.crew, f"foyer{at}@boucle.example", AlertChannel.EMAIL, address=address)
+            subscribe(self.crew, f"+3346571010{at}", AlertChannel.CALL, address=address, name=f"Foyer {'ABCDEFG'[at]}")
+            device = {"channel": AlertChannel.PUSH, "destination": f"https://push.example/{at}", "push_keys": {}}
+            dates = {"created_at": clock.now(), "confirmed_at": clock.now()}
+            AlertSubscriber.objects.create(territory=self.place, address=address, language="fr", **device, **dates)
+
+    def play(self, step):
+        verb, _space, what = step.partition(" ")
+        if verb == "base":
+            address_towns.load_nantua()
+            self.has_base = True
+        elif verb == "end":
+            self.given[int(what)].has_ended = True
+            orders.order_return(self.mayor, self.given[int(what)].zone)
+        else:
+            zone = orders.give_order(self.mayor, self.crew.room, kind=KINDS[verb], streets=LINES[what])
+            self.given.append(Given(verb, what, zone=zone))
+
+    def deliver(self):
+        """Return the messages that have just left, by address and channel."""
+        while dispatch.queue_next_chunks():
+            pass
+        push.send_due_pushes()
+        texts, emails = OutgoingSms.objects.exclude(next_at=None), OutgoingEmail.objects.exclude(next_at=None)
+        found = {
+            address: {
+                "SMS": [each.text for each in texts.filter(number=f"+3363998010{at}")],
+                "email": [each.context["text"] for each in emails.filter(contact__email=f"foyer{at}@boucle.example")],
+                "notification": self.pushed.pop(f"https://push.example/{at}", []),
+            }
+            for at, address in enumerate(HOMES)
+        }
+        texts.update(next_at=None, status="sent")
+        emails.update(next_at=None, sent_at=clock.now())
+        return found
+
+    def read_pages(self, address):
+        """Return the answer of each page that has one for this address."""
+        pages = {"public check": channels.read_public_check(self.place, address)}
+        listed = cases_queries.select_cases(self.crew.room.situation).filter(address=address, name__startswith="Foyer")
+        if case := listed.first():
+            pages["script"] = channels.read_script(self.mayor, case)
+        return {name: said for name, said in pages.items() if said}
+
+    def _receive_push(self, device, _keys, payload, ttl):
+        self.pushed.setdefault(device, []).append(f"{payload['title']} {payload['body']}")
+        return 201
+
+
+@pytest.mark.parametrize("story", tiers.sample(STORIES, ["opposite orders", "one side"]))
+def test_every_channel_gives_the_ledgers_answer(db, gateway, monkeypatch, story):
+    town = Town(monkeypatch)
+    before = dict.fromkeys(HOMES, "none")
+    for step in STORIES[story].split(", "):
+        town.play(step)
+        messages = town.deliver()
+        for address in HOMES:
+            true = expect(address, town.given, has_base=town.has_base)
+            where = f"After “{step}”, {address} must hear “{true}”."
+            check_messages(messages[address], true, has_changed=is_news(before[address], true), where=where)
+            pages = town.read_pages(address)
+            assert set(pages.values()) <= {true}, f"{where} {pages}"
+            assert "public check" in pages or true in ("none", "return"), where
+            check_list(town, address, true, where)
+            before[address] = true
+
+
+def is_news(before, after):
+    return before != after and not {before, after} <= {"none", "return"}
+
+
+def check_messages(by_channel, true, *, has_changed, where):
+    for channel, texts in by_channel.items():
+        assert [channels.read(each) for each in texts] in ([[true]] if has_changed else [[], [true]]), (
+            where,
+            channel,
+            texts,
+        )
+
+
+def check_list(town, address, true, where):
+    """Only those who surely must leave are in the evacuation's figures, and a team is sent to nobody who must stay."""
+    situation = town.crew.room.situation
+    own = Case.objects.filter(address=address, name__startswith="Foyer")
+    counted = cases_queries.select_people(situation).filter(pk__in=own, instruction="leave")
+    assert counted.exists() == (true == "leave"), where
+    if true == "unsure":
+        assert not own.filter(instruction="leave").exclude(pk__in=cases_queries.select_unplaced(situation)), where
+    if true not in ("leave", "unsure"):
+        assert not own.filter(instruction="leave"), where
+
+
+def test_a_receipt_gives_the_same_answer(db, gateway, monkeypatch):
+    town = Town(monkeypatch)
+    for step in ("leave even", "stay lavoir", "ready four"):
+        town.play(step)
+    for address in HOMES:
+        form = reverse("crisis:declare", args=[town.place.slug])
+        receipt = submit(Client(), form, what="staying", name="Roux", phone="0639980199", address=address)
+        assert channels.read_answer(receipt) == expect(address, town.given, has_base=False), address
