@@ -40,7 +40,7 @@ def test_an_alert_in_both_languages_covers_the_evacuation() -> None:
     town = context.get_town()
     [zone], alerts = evacuations.list_public_zones(town), alerts_queries.list_shown(town)
     assert evacuations.is_announced(zone, alerts)
-    assert [[text["language"] for text in alert.texts] for alert in alerts] == [["fr", "en"]] * 2
+    assert [[text["language"] for text in alert.texts] for alert in alerts] == [["fr", "en"]] * 3
 
 
 def test_the_fiches_show_every_state_and_lie_in_the_town() -> None:

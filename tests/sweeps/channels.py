@@ -40,5 +40,9 @@ def read_answer(page):
 
 
 def read_script(client, case):
+    return read(get_script(client, case))
+
+
+def get_script(client, case):
     page = html.fromstring(client.get(reverse("crisis:party", args=[case.situation_id, case.pk])).text)
-    return read(page.xpath("string(//section[.//h2[contains(., 'À dire')]])"))
+    return " ".join(page.xpath("string(//section[.//h2[contains(., 'À dire')]])").split())

@@ -1,20 +1,24 @@
 """Every channel gives a household the ledger's answer, and no other, with or without an address base."""
 
 import itertools
+import re
 from dataclasses import dataclass
 from datetime import timedelta
 
 import pytest
 from django.test import Client
 from django.urls import reverse
+from lxml import html
 
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts.subscribers import web_push
 from boucle.during.crisis.alerts.subscribers.actions import dispatch, push
+from boucle.during.crisis.alerts.subscribers.preview import preview_audience
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.instructions import engine
 from boucle.during.crisis.models import AlertSubscriber
+from boucle.during.crisis.people.actions import mentions
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms.models import OutgoingSms
@@ -40,6 +44,7 @@ HOMES = {
     "1 chemin de la Côte": ("côte", False, False, False),
     "derrière l’église": ("", None, None, None),
 }
+ENDINGS = re.compile("Fin de l.évacuation|Fin de la mise|Fin de la pré|sauf si votre logement")
 STREETS = {"even": "lavoir", "lavoir": "lavoir", "four": "four"}
 
 
@@ -85,7 +90,7 @@ def test_the_answer_is_the_ledgers_for_any_three_orders(db, has_base):
 
 STORIES = {
     "opposite orders": "leave four, stay lavoir, base, end 0, end 1",
-    "one side": "stay lavoir, leave even, ready four, base, end 1",
+    "one side": "stay lavoir, leave even, ready four, base, end 1, end 0",
     "a graver order ends first": "ready lavoir, stay four, leave four, end 2, base, end 1",
     "with a base": "base, stay lavoir, leave even, leave four, end 1, end 0",
     "the same order twice": "leave even, leave lavoir, end 0, stay four, end 1",
@@ -144,10 +149,13 @@ class Town:
     def read_pages(self, address):
         """Return the answer of each page that has one for this address."""
         pages = {"public check": channels.read_public_check(self.place, address)}
-        listed = cases_queries.select_cases(self.crew.room.situation).filter(address=address, name__startswith="Foyer")
-        if case := listed.first():
+        if case := self.find_landline(address):
             pages["script"] = channels.read_script(self.mayor, case)
         return {name: said for name, said in pages.items() if said}
+
+    def find_landline(self, address):
+        listed = cases_queries.select_cases(self.crew.room.situation)
+        return listed.filter(address=address, name__startswith="Foyer").first()
 
     def _receive_push(self, device, _keys, payload, ttl):
         self.pushed.setdefault(device, []).append(f"{payload['title']} {payload['body']}")
@@ -161,6 +169,8 @@ def test_every_channel_gives_the_ledgers_answer(db, gateway, monkeypatch, story)
     for step in STORIES[story].split(", "):
         town.play(step)
         messages = town.deliver()
+        if not town.given:  # there is no public check yet
+            continue
         for address in HOMES:
             true = expect(address, town.given, has_base=town.has_base)
             where = f"After “{step}”, {address} must hear “{true}”."
@@ -169,7 +179,20 @@ def test_every_channel_gives_the_ledgers_answer(db, gateway, monkeypatch, story)
             assert set(pages.values()) <= {true}, f"{where} {pages}"
             assert "public check" in pages or true in ("none", "return"), where
             check_list(town, address, true, where)
+            check_words(town, address, true, messages[address])
             before[address] = true
+        check_exceptions(town)
+        assert not town.crew.room.entries.filter(text__contains="toujours publiée"), "An order in force is questioned."
+
+
+def check_exceptions(town):
+    """The public page excepts from an order only what must leave."""
+    page = " ".join(
+        html.fromstring(Client().get(f"/t/{town.place.slug}/alerts/").text).xpath("//p[@class='alert__scope']/text()")
+    )
+    leaving = {LINES[each.line].lower() for each in town.given if each.instruction == "leave" and not each.has_ended}
+    for excepted in re.findall(r"devez partir\s: (.*?(?:Four|Lavoir)(?: côté pair)?)", page):
+        assert excepted.lower() in leaving
 
 
 def is_news(before, after):
@@ -183,6 +206,15 @@ def check_messages(by_channel, true, *, has_changed, where):
             channel,
             texts,
         )
+
+
+def check_words(town, address, true, by_channel):
+    """A caller says the end of an order as it is written, and an SMS leaves out no street of a condition."""
+    case = town.find_landline(address)
+    script = channels.get_script(town.mayor, case) if case else ""
+    for email in by_channel["email"] if true == "return" and script else ():
+        assert set(ENDINGS.findall(email)) == set(ENDINGS.findall(script)), (address, email, script)
+    assert not [each for each in by_channel["SMS"] if "..." in each]
 
 
 def check_list(town, address, true, where):
@@ -204,4 +236,20 @@ def test_a_receipt_gives_the_same_answer(db, gateway, monkeypatch):
     for address in HOMES:
         form = reverse("crisis:declare", args=[town.place.slug])
         receipt = submit(Client(), form, what="staying", name="Roux", phone="0639980199", address=address)
-        assert channels.read_answer(receipt) == expect(address, town.given, has_base=False), address
+        true = expect(address, town.given, has_base=False)
+        assert channels.read_answer(receipt) == true, address
+        assert ("Partez tant que" in receipt.text) == (true == "leave"), address
+
+
+def test_staying_at_home_is_a_refusal_only_while_an_order_to_leave_may_hold(db, gateway, monkeypatch):
+    town = Town(monkeypatch)
+    town.play("leave even")
+    form = reverse("crisis:declare", args=[town.place.slug])
+    submit(Client(), form, what="staying", name="Roux", phone="0639980199", address="2 rue du Four")
+    mentions.catch_up()
+    town.play("stay four")
+    assert Case.objects.get(name="Roux").status == "well"
+    draft = orders.draft_order(town.mayor, town.crew.room, streets="rue du Four du 2 au 2")
+    counted = preview_audience(draft).channels["call"]
+    Case.objects.filter(name="Roux").update(phones="")
+    assert counted == preview_audience(draft).channels["call"] + 1

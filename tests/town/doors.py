@@ -130,7 +130,8 @@ def give(ledger: Ledger, *lines: tuple[str, str], instruction: str = "leave") ->
     form = ledger.secretary.get(_url(ledger, "give_order"))
     fields = {"kind": KINDS[instruction], "event": "flood", "to": "streets", "streets": order.text}
     _approve(ledger, order, submit_area(ledger.secretary, form, **fields))
-    ledger.orders.append(order)
+    if not any(map(order.repeats, ledger.orders)):
+        ledger.orders.append(order)
     return order
 
 

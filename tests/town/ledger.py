@@ -51,6 +51,10 @@ class Order:
     def text(self) -> str:
         return "\n".join(f"{street} {part}".strip() for street, part in self.lines)
 
+    def repeats(self, other: "Order") -> bool:
+        own, others = ([(street, PARTS[part]) for street, part in each.lines] for each in (self, other))
+        return (own, self.instruction) == (others, other.instruction)
+
     def holds(self, house: spellings.House) -> bool:
         return any(house.street == street and house.number in PARTS[part] for street, part in self.lines)
 

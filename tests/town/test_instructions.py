@@ -44,10 +44,16 @@ def list_steps(ledger: Ledger):
 
 
 def list_right_answers(ledger: Ledger, resident: Resident) -> set[str]:
-    """A condition is right only if they are vague, or if nothing says that their street exists."""
+    """A condition is right only if they are vague, or if no base tells their street from those of the orders.
+
+    Without one, "rue du Moulin Neuf" may be a part of the rue du Moulin.
+    """
     own = ledger.get_instruction(resident)
     named = {street for order in (*ledger.orders, *ledger.ended) for street, _part in order.lines}
-    is_doubtful = resident.is_vague or not (ledger.has_base or resident.house.street in named)
+    is_distinct = resident.house.street in named and not any(
+        each.startswith(f"{resident.house.street} ") for each in named
+    )
+    is_doubtful = resident.is_vague or not (ledger.has_base or is_distinct)
     conditional = {"unsure"} if is_doubtful and ledger.orders else set()
     return conditional | ({own} if own else {"return", "none", ""})
 

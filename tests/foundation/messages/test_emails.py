@@ -20,10 +20,10 @@ def test_an_email_is_sent_as_plain_text_and_html(somebody: Contact, post: SmtpHa
     assert jobs.send_due() == 1
     (mail,) = post.mails
     assert mail["To"] == "awa@bron.example"
-    assert mail["Subject"] == "Received: “Soupe <chaude>” (7Q4K2ZB)"
+    assert mail["Subject"] == "Received: 7Q4K2ZB"
     plain, page = (part.get_content() for part in mail.iter_parts())
     assert "http://testserver/follow/abc/" in plain
-    assert "<title>Received: “Soupe &lt;chaude&gt;” (7Q4K2ZB)</title>" in page
+    assert "<title>Received: 7Q4K2ZB</title>" in page and "“Soupe &lt;chaude&gt;”" in page
     assert '<a href="http://testserver/follow/abc/">http://testserver/follow/abc/</a>' in page
 
 
@@ -115,7 +115,7 @@ def test_an_email_is_in_french_by_default(somebody: Contact, post: SmtpHandler) 
     queue_email(somebody, language="fr")
     jobs.send_due()
     words = str(post.mails[0]["Subject"]).split()  # header folding adds spaces
-    assert words == ["Bien", "reçu", ":", "«", "Soupe", "<chaude>", "»", "(7Q4K2ZB)"]
+    assert words == ["Bien", "reçu", ":", "7Q4K2ZB"]
 
 
 def test_a_reply_to_a_relayed_message_goes_to_its_sender(somebody: Contact, post: SmtpHandler) -> None:
@@ -175,4 +175,4 @@ def test_the_demo_mailbox_stores_what_would_be_sent(somebody: Contact, settings:
     queue_email(somebody)
     assert jobs.send_due() == 1
     stored = MailboxMail.objects.get()
-    assert (stored.recipient, stored.subject) == ("awa@bron.example", "Received: “Soupe <chaude>” (7Q4K2ZB)")
+    assert (stored.recipient, stored.subject) == ("awa@bron.example", "Received: 7Q4K2ZB")

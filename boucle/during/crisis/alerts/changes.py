@@ -104,7 +104,7 @@ def _list_zone_closures(territory: Territory, alert: PublicAlert) -> list[tuple[
         Q(ended_at=None) | Q(ended_at__gte=_get_first_written_at(alert)),
         territories_queries.match_within([territory.pk], "room__situation__territory"),
         room__situation__nature__in=PUBLIC_NATURES,
-    ).exclude(kind=ZoneKind.OUTAGE)
+    ).filter(kind__in=(ZoneKind.ROAD, ZoneKind.FLOOD, ZoneKind.EVACUATED))
     return [(zone.kind, name, zone.ended_at) for zone in zones for name in list_named_places(alert, zone)]
 
 

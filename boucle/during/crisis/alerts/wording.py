@@ -17,6 +17,7 @@ LEADING_STEPS = {
     Instruction.READY: (phrases.GET_READY,),
 }
 MAX_SHORT_STREETS = 3
+MAX_UNCUT_STREETS = 6  # saying that there are others would save too little
 
 
 @dataclass(frozen=True)
@@ -70,23 +71,18 @@ class Wording:
         )
 
     def _write_conditions(self, answer: Answer, homes: Sequence[Address], language: str) -> OwnMessage:
-        lines = []
-        short_lines = []
+        places: dict[str, list[str]] = {}  # by instruction, as several orders may give the same
         for order in answer.possible:
-            places = _list_places(order, homes, language)
-            lines.append(self._write_condition(order, ", ".join(places), language))
-            cut = "…" if places[MAX_SHORT_STREETS:] else ""
-            short_lines.append(self._write_condition(order, ", ".join(places[:MAX_SHORT_STREETS]) + cut, language))
+            instruction = self._get_words(order, language).instruction
+            places.setdefault(instruction, []).extend(_list_places(order, homes, language))
+        lines = [_write_condition(named, each, language) for each, named in places.items()]
+        short_lines = [_write_condition(_shorten(named, language), each, language) for each, named in places.items()]
         words = [self._get_words(each, language) for each in answer.orders]
         ending = [", ".join(dict.fromkeys(each.subject for each in words))]
         if answer.order:
             ending.insert(0, _join(phrases.get_phrase("otherwise", language), words[-1].instruction, language))
         shelters = list(dict.fromkeys(step for each in words for step in each.shelters))
         return OwnMessage(language, "", ending[-1], [*lines, *ending], shelters, [*short_lines, *ending])
-
-    def _write_condition(self, order: Order, places: str, language: str) -> str:
-        condition = phrases.get_phrase("if_in", language).format(place=places)
-        return _join(condition, self._get_words(order, language).instruction, language)
 
     def _name_subject(self, order: Order, answer: Answer, homes: Sequence[Address], language: str) -> str:
         streets = _name_streets(homes) if answer.is_inside(order.key) else ""
@@ -97,6 +93,18 @@ class Wording:
         if (order.key, language) not in self._words:
             self._words[order.key, language] = _read_words(order, self.alerts.get(order.key, order.alert), language)
         return self._words[order.key, language]
+
+
+def _write_condition(places: Sequence[str], instruction: str, language: str) -> str:
+    condition = phrases.get_phrase("if_in", language).format(place=", ".join(dict.fromkeys(places)))
+    return _join(condition, instruction, language)
+
+
+def _shorten(places: Sequence[str], language: str) -> Sequence[str]:
+    """A reader who does not see their street must know that the list goes on."""
+    if len(places) <= MAX_UNCUT_STREETS:
+        return places
+    return [*places[:MAX_SHORT_STREETS], phrases.get_phrase("more_streets", language)]
 
 
 def _read_words(order: Order, alert: PublicAlert | None, language: str) -> Words:
@@ -149,12 +157,13 @@ def _list_places(order: Order, homes: Sequence[Address], language: str) -> list[
 
 
 def _format_row(stretch: Stretch, language: str) -> str:
-    if language == phrases.DEFAULT_LANGUAGES[0] or not stretch.side:
+    if language == phrases.DEFAULT_LANGUAGES[0] or not (stretch.side or stretch.has_range):
         return stretch.label
     last = str(stretch.last) if stretch.has_end else "…"
-    numbers = f"{stretch.first or 1}-{last}" if stretch.has_range else ""
+    numbers = "-".join(dict.fromkeys([str(stretch.first or 1), last])) if stretch.has_range else ""
     remark = f"({stretch.remark})" if stretch.remark else ""
-    return " ".join(filter(None, [stretch.street, phrases.get_phrase(stretch.side, language), numbers, remark]))
+    side = phrases.get_phrase(stretch.side, language) if stretch.side else ""
+    return " ".join(filter(None, [stretch.street, side, numbers, remark]))
 
 
 def _join(label: str, detail: str, language: str) -> str:

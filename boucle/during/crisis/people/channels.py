@@ -48,16 +48,25 @@ def describe_calls(case: Case) -> dict[str, Any]:
     plain = dict.fromkeys(call.alert for call in calls if get_zone(call.alert) is None)
     awaits_order = any(call.alert not in plain for call in calls)
     to_read = [each for each in plain if not (must_leave and says_to_stay(each))]
+    obstacles = _describe_obstacles(case) if case.instruction else {}
+    is_return_to_tell = case.is_lifted and not answer.orders and not case.is_displaced and not _is_back_home(case)
+    if answer.orders:
+        has_words = not has_left
+    elif case.is_lifted:
+        is_answer_news = answer.ended is not None or case.is_unlocated
+        has_words = is_return_to_tell and is_answer_news and not any(obstacles.values())
+    else:
+        has_words = awaits_order and not has_left
     return {
-        **(_describe_obstacles(case) if case.instruction else {}),
+        **obstacles,
         "callee": read_case(callee) if callee else None,
         "instruction": answer.instruction,
-        "messages_to_say": [] if has_left else _write_answer(case, answer, to_say_in, awaits_call=awaits_order),
+        "messages_to_say": _write_answer(case, answer, to_say_in) if has_words else [],
         "alerts": [text for alert in to_read for text in _list_texts(alert, languages)],
         "awaits_alert": bool(calls),
         "order": order,
         "order_shelters": sorted(list_available(order.room), key=lambda each: each != order.shelter) if order else [],
-        "is_return_to_tell": case.is_lifted and not answer.orders and not case.is_displaced and not _is_back_home(case),
+        "is_return_to_tell": is_return_to_tell and not has_words,
         "is_unchecked": case.contact_id is not None and case.source in engine.SELF_DECLARED,
     }
 
@@ -84,10 +93,7 @@ def _list_languages(case: Case, calls: list[AlertCall]) -> list[str]:
     return list(dict.fromkeys([main, *chosen]))
 
 
-def _write_answer(case: Case, answer: Answer, languages: list[str], *, awaits_call: bool) -> list[OwnMessage]:
-    """The script has its own words for the return of those who were told to leave."""
-    if not (answer.orders or (awaits_call and not case.is_lifted)):
-        return []
+def _write_answer(case: Case, answer: Answer, languages: list[str]) -> list[OwnMessage]:
     spoken_of = answer.orders or tuple(filter(None, [answer.ended]))
     alerts = {each.key: find_order_alert(each.zone) for each in spoken_of if each.zone}
     wording = Wording({key: alert for key, alert in alerts.items() if alert})

@@ -58,13 +58,15 @@ def yields_to(announcement: banner.Announcement, alerts: Iterable[banner.Announc
 
 @register.filter
 def evacuated_streets(announcement: banner.Announcement, alerts: Iterable[banner.Announcement]) -> list[str]:
-    """Return the streets that an order to stay in names, although they must leave."""
+    """Return the parts of an order's streets that must leave. Nothing if a drawing does, as it has no such name."""
     if not isinstance(announcement, public_orders.LocalizedOrder):
         return []
     orders = [each for each in alerts if isinstance(each, public_orders.LocalizedOrder) and each.is_evacuation]
     leaving = [order.area for each in orders for order in each.orders]
     own = announcement.orders[0].area
-    return [each.label for each in own.stretches if any(area.touches(each) for area in leaving)]
+    if any(area.is_drawn and area.overlaps(own) for area in leaving):
+        return []
+    return [each.label for area in leaving for each in area.stretches if own.touches(each)]
 
 
 @register.filter

@@ -22,6 +22,7 @@ from boucle.foundation.territories.addresses.values import MAX_NUMBER, Side, Str
 from boucle.foundation.territories.models import Territory
 
 MAX_STREETS = 200
+UNCONFIRMED = "unconfirmed"  # the code of the only error that is no mistake
 BLANK_ROWS = 8  # the stylesheet shows one at a time
 STREET_CELL = re.compile(r"row(\d{1,3})_street")
 BRACKETS = re.compile(r"\([^()]*\)")
@@ -162,6 +163,10 @@ class StreetRowsMixin(StreetsMixin):
         start = self._find_next_number()
         return [*self.filled_rows, *(self._build_row(at) for at in range(start, start + BLANK_ROWS))]
 
+    @property
+    def only_awaits_confirmation(self) -> bool:
+        return [each.code for errors in self.errors.as_data().values() for each in errors] == [UNCONFIRMED]
+
     def read_rows(self, typed: str, *, limits: Sequence[Territory], known: Iterable[Stretch]) -> list[Stretch]:
         """A page without rows, such as a released one, has its lines accepted if every word is understood."""
         labelled = {each.label: each for each in known}
@@ -172,7 +177,10 @@ class StreetRowsMixin(StreetsMixin):
             return self._settle_all(pasted, labelled.values())
         if pasted:
             self._add_rows(pasted)
-            self.add_error("streets", _("Each line is now a row. Check them, then confirm."))
+            self.add_error(
+                "streets",
+                forms.ValidationError(_("Each line is now a row. Check them, then confirm."), code=UNCONFIRMED),
+            )
         if self._rejects_count(len(self.filled_rows)):
             return []
         if not all(each.is_valid() for each in self.filled_rows):

@@ -144,7 +144,7 @@ def test_a_growing_zone_keeps_what_is_known_and_the_return_is_an_order(crew, may
         mayor.post(reverse("crisis:act_on_zone", args=[crew.room.pk, zone.pk]), {"end": 1})
         assert find(crew, "Aimé").instruction == instruction
     assert (find(crew, "Aimé").status, find(crew, "Odile").status, tally(crew).addresses) == ("left", "transport", 4)
-    assert "vous pouvez rentrer" in mayor.get(url(find(crew, "Aimé"))).text and read_figures(crew)["evacuated"] == 1
+    assert "Vous pouvez rentrer" in mayor.get(url(find(crew, "Aimé"))).text and read_figures(crew)["evacuated"] == 1
 
 
 def test_a_call_for_help_from_a_door_counts_even_if_it_arrives_after_the_return(crew, mayor, evacuation):

@@ -223,7 +223,7 @@ def test_a_household_that_cannot_return_is_never_told_that_it_may(crew, mayor):
     assert (case.is_displaced, case.status, case.place) == (True, "left", "Chez sa fille")
     assert Row(find(crew, "Félix")).label == "À transporter"  # a burnt house says nothing of its people
     assert (tally(crew).rows["displaced"], tally(crew).rows["return"]) == (2, 0)
-    assert "vous pouvez rentrer" not in read_main(mayor.get(url(case))).text
+    assert "pouvez rentrer" not in read_main(mayor.get(url(case))).text
     say(mayor, case, "habitable")
     assert (tally(crew).rows["displaced"], tally(crew).rows["return"]) == (1, 1)
 

@@ -133,3 +133,17 @@ def test_get_ready_becomes_an_evacuation_in_one_step(night):
     assert channels.read(take_texts()[BLANC]) == "leave"
     assert night.find("Georges Blanc").instruction == "leave"
     assert "Préparez-vous" not in Client().get(f"/t/{night.place.slug}/").text
+
+
+def test_a_condition_names_every_street_or_says_that_there_are_others(night):
+    zone = night.give(EVACUATED)
+    text = take_texts()[GARCIA]
+    assert all(each in text for each in EVACUATED.splitlines())
+    night.give(
+        "\n".join(
+            f"avenue du Maréchal {name}" for name in "Foch Juin Joffre Leclerc Ney Murat Lannes Davout Soult".split()
+        ),
+        zone=zone,
+    )
+    text = take_texts()[GARCIA]
+    assert "ou une autre rue de la liste" in text and sms.measure_message(text).texts == 2

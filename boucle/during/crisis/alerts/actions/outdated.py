@@ -39,7 +39,8 @@ def review_after_zone_end(zone: Zone, **kwargs: Any) -> None:
     """Ask staff to update the alerts in force that name this ended zone or one of its streets."""
     for alert in filter(queries.is_in_force, queries.list_room_alerts(zone.room)):
         text = alert.texts[0]
-        if changes.list_named_places(alert, zone):
+        is_another_order = zone.is_order and alert.zone is not None and alert.zone.is_order and not alert.zone.ended_at
+        if not is_another_order and changes.list_named_places(alert, zone):
             question = _("The alert “%(headline)s” is still public, although “%(title)s” is over: update or end it.")
             _log_question(
                 alert, question % {"headline": text["headline"], "title": zone.title}, _build_zone_uid(alert, zone.pk)

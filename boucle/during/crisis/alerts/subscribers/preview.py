@@ -6,12 +6,16 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from decimal import Decimal
 
+from django.db.models import Q
+
+from boucle.during.cases import queries as cases_queries
 from boucle.during.crisis.alerts.subscribers import recipients
 from boucle.during.crisis.alerts.subscribers.audience import Audience
 from boucle.during.crisis.alerts.subscribers.households import Households, Sending
 from boucle.during.crisis.alerts.subscribers.recipients import Callees, Recipient
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.instructions.engine import Answer, Instruction
+from boucle.during.crisis.instructions.queries import decide_case
 from boucle.during.crisis.models import PublicAlert
 from boucle.foundation.core import formatting, sms
 from boucle.foundation.messages import queries as messages_queries
@@ -115,6 +119,24 @@ def _count_households(preview: Preview, households: Households, skipped: set[str
         if is_conditional and not preview.conditional_example:
             answer = next(each for _home, each in sending.homes if each.possible)
             preview.conditional_example = _write_sms(households, answer, Address())
+    preview.channels[AlertChannel.CALL] += _count_unsubscribed(households, skipped)
+
+
+def _count_unsubscribed(households: Households, texted: set[str]) -> int:
+    """Count the households that gave their news and a number, and that an order to leave puts on the list to phone."""
+    alert = households.announced.current
+    order = households.announced.orders[households.announced.current_key]
+    if alert is None or order.instruction != Instruction.LEAVE or order.ended_at:
+        return 0
+    named = cases_queries.select_cases(alert.room.situation).filter(cases_queries.IS_NAMED)
+    others = named.exclude(Q(key__startswith="subscriber:") | cases_queries.IS_REGISTERED)
+    at_home = others.exclude(Q(phones="") | Q(address="", lat=None) | Q(instruction=Instruction.LEAVE))
+    answers = (
+        decide_case(each, households.announced.get_orders(each.territory_id))
+        for each in at_home.exclude(key__startswith="stay:")
+        if texted.isdisjoint(each.phones.splitlines())
+    )
+    return sum(each.is_inside(order.key) is not False for each in answers)
 
 
 def _iter_sendings(preview: Preview, households: Households, skipped: set[str]) -> Iterator[Sending]:

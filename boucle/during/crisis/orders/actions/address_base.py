@@ -40,7 +40,7 @@ def follow_new_base(**kwargs: Any) -> None:
     for alert in PublicAlert.objects.filter(Q(expires_at__gt=clock.now()) | Q(zone__isnull=False, zone__ended_at=None)):
         _read_again(alert)
         bulk_update([alert], ["stretches"])
-    for pk in Zone.objects.filter(ended_at=None).values_list("pk", flat=True):
+    for pk in Zone.objects.filter(Q(ended_at=None) | instructions_queries.match_recent()).values_list("pk", flat=True):
         with transaction.atomic():
             zone = Zone.objects.get(pk=pk)
             actions.lock_room(zone.room)

@@ -116,7 +116,7 @@ def _follow_answers(situation: Situation, answers: dict[Case, engine.Answer]) ->
 
 
 def _release(room: Room, cases: Sequence[Case]) -> None:
-    """The transport that the order presumed lapses with it."""
+    """The transport that the order presumed lapses with it, and staying at home is no longer a refusal."""
     if not cases:
         return
     with occupants.follow_shelters(room):
@@ -126,6 +126,11 @@ def _release(room: Room, cases: Sequence[Case]) -> None:
     presumed = [each for each in cases if (each.status, each.source) == (CaseStatus.TRANSPORT, StatusSource.ORDER)]
     lapse = {"status": CaseStatus.TO_WARN, "source": StatusSource.ORDER, "at": clock.now()}
     status.add_updates([StatusUpdate(case=each, seen_at=each.status_at, **lapse) for each in presumed])
+    staying = [each for each in cases if each.status == CaseStatus.REFUSES]
+    at_home = {"status": CaseStatus.WELL, "at": clock.now()}
+    status.add_updates(
+        [StatusUpdate(case=each, source=each.source, seen_at=each.status_at, **at_home) for each in staying]
+    )
     status.refresh(each.pk for each in cases if each.status_at)
 
 

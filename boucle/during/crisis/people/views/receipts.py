@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from boucle.during.cases import engine
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.orders.address_check import Answer, find_order
+from boucle.during.crisis.orders.address_check import Answer, Verdict, find_order
 from boucle.during.crisis.people.actions import placing
 from boucle.during.crisis.people.actions.intake import Saved
 from boucle.during.crisis.people.answers import Answers
@@ -93,6 +93,7 @@ def _render_for_case(request: HttpRequest, case: Case, order: Answer, *, may_wai
         "status": str(case.status),
         "is_urgent": case.status in engine.EMERGENCIES and not may_wait,
         "must_leave": order.may_have_to_leave,
+        "is_unsure": order.verdict == Verdict.UNKNOWN,
         "is_closed": case.situation.is_closed,
         "slug": order.place.slug,
         "warning": warning,

@@ -112,7 +112,8 @@ def _save(request: HttpRequest, ctx: RoomContext, form: CallForm) -> Saved:
     )
     saved = take_answers(answers=answers, desk=desk)
     messages.success(request, _describe(saved, ctx))
-    if order and answers.location.words and order.possible_orders and answers.what not in NOT_AT_HOME:
+    has_order = order is not None and bool(order.sure_order or order.possible_orders)
+    if has_order and answers.location.words and answers.what not in NOT_AT_HOME:
         verdict = render_to_string("crisis/address_check/verdict.html", {"answer": order}).strip()
         messages.info(request, _("Order for this address: %(order)s.") % {"order": verdict})
     if form.has_doubtful_phone:
