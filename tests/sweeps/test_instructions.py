@@ -12,6 +12,7 @@ from lxml import html
 
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.models import Case
+from boucle.during.crisis.actions import get_or_create_room
 from boucle.during.crisis.alerts.subscribers import web_push
 from boucle.during.crisis.alerts.subscribers.actions import dispatch, push
 from boucle.during.crisis.alerts.subscribers.preview import preview_audience
@@ -26,7 +27,7 @@ from boucle.foundation.territories.addresses import reader, street_lines
 from boucle.foundation.territories.addresses.areas import Area
 from tests import tiers
 from tests.during.crisis.alerts.subscribers.helpers import subscribe
-from tests.factories import address_towns, orders, rooms
+from tests.factories import address_towns, orders, rooms, situations
 from tests.html_forms import submit
 from tests.sweeps import channels
 from tests.town.ledger import KINDS
@@ -215,6 +216,7 @@ def check_words(town, address, true, by_channel):
     for email in by_channel["email"] if true == "return" and script else ():
         assert set(ENDINGS.findall(email)) == set(ENDINGS.findall(script)), (address, email, script)
     assert not [each for each in by_channel["SMS"] if "..." in each]
+    assert not [each for each in by_channel["email"] if each.count("Si vous habitez") > 1]  # the others: "Sinon, si"
 
 
 def check_list(town, address, true, where):
@@ -253,3 +255,32 @@ def test_staying_at_home_is_a_refusal_only_while_an_order_to_leave_may_hold(db, 
     counted = preview_audience(draft).channels["call"]
     Case.objects.filter(name="Roux").update(phones="")
     assert counted == preview_audience(draft).channels["call"] + 1
+
+
+def place(town, case, words):
+    submit(town.mayor, reverse("crisis:party_place", args=[case.situation_id, case.pk]), "Enregistrer", address=words)
+
+
+@pytest.mark.parametrize("story", ["base, leave lavoir", "base, leave lavoir, end 0"])
+def test_an_address_that_is_corrected_to_outside_leaves_the_order(db, gateway, monkeypatch, story):
+    town = Town(monkeypatch)
+    for step in story.split(", "):
+        town.play(step)
+    case = town.find_landline("2 rue du Lavoir")
+    place(town, case, "1 rue du Four")
+    assert Case.objects.get(pk=case.pk).instruction == ""
+    assert case not in cases_queries.select_unplaced(case.situation)
+
+
+@pytest.mark.parametrize(("words", "counted"), [("1 rue du Four", [False, True]), ("2 rue du Lavoir", [True, False])])
+def test_a_placed_household_counts_only_in_the_crisis_whose_order_holds_it(db, gateway, monkeypatch, words, counted):
+    town = Town(monkeypatch)
+    town.play("base")
+    town.play("leave lavoir")
+    flood = get_or_create_room(situations.situation(town.place, by=town.crew.mayor, name="Crue"))
+    orders.give_order(town.mayor, flood, streets="rue du Four")
+    case = town.find_landline("derrière l’église")
+    place(town, case, words)
+    assert [
+        case in cases_queries.select_people(each) for each in (town.crew.room.situation, flood.situation)
+    ] == counted

@@ -1,6 +1,6 @@
 """Let several crises list one case, and choose the one whose room is in charge."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from django.db import transaction
@@ -66,8 +66,13 @@ def withdraw_guess(*, row: Case, known: Case) -> None:
         return
     rivals = queries.select_crises(row).filter(territory=known.situation.territory_id, closed_at=None)
     guessed = list(rivals.exclude(pk__in=queries.select_crises(known)).values_list("pk", flat=True))
+    withdraw(row=row, guessed=guessed, heir_id=known.situation_id)
+
+
+def withdraw(*, row: Case, guessed: Sequence[int], heir_id: int) -> None:
+    """Take a row off the lists of these crises. If one of them is in charge of it, the heir takes over."""
     if row.situation_id in guessed:
-        closing.hand_over(Case.objects.filter(pk=row.pk), known.situation_id)
+        closing.hand_over(Case.objects.filter(pk=row.pk), heir_id)
         row.refresh_from_db(fields=["situation"])
     row.listings.filter(situation__in=guessed).exclude(situation=row.situation_id).delete()
     status.announce(*guessed)

@@ -75,8 +75,8 @@ class Wording:
         for order in answer.possible:
             instruction = self._get_words(order, language).instruction
             places.setdefault(instruction, []).extend(_list_places(order, homes, language))
-        lines = [_write_condition(named, each, language) for each, named in places.items()]
-        short_lines = [_write_condition(_shorten(named, language), each, language) for each, named in places.items()]
+        lines = _list_conditions(places, language)
+        short_lines = _list_conditions({each: _shorten(named, language) for each, named in places.items()}, language)
         words = [self._get_words(each, language) for each in answer.orders]
         ending = [", ".join(dict.fromkeys(each.subject for each in words))]
         if answer.order:
@@ -95,9 +95,15 @@ class Wording:
         return self._words[order.key, language]
 
 
-def _write_condition(places: Sequence[str], instruction: str, language: str) -> str:
-    condition = phrases.get_phrase("if_in", language).format(place=", ".join(dict.fromkeys(places)))
-    return _join(condition, instruction, language)
+def _list_conditions(places: Mapping[str, Sequence[str]], language: str) -> list[str]:
+    """Each starts with "otherwise" but the gravest, because two orders may name the same street."""
+    lines: list[str] = []
+    for instruction, named in places.items():
+        condition = phrases.get_phrase("if_in", language).format(place=", ".join(dict.fromkeys(named)))
+        if lines:
+            condition = f"{phrases.get_phrase('otherwise', language)}, {condition[0].lower()}{condition[1:]}"
+        lines.append(_join(condition, instruction, language))
+    return lines
 
 
 def _shorten(places: Sequence[str], language: str) -> Sequence[str]:

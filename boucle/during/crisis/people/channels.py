@@ -65,6 +65,7 @@ def describe_calls(case: Case) -> dict[str, Any]:
         "alerts": [text for alert in to_read for text in _list_texts(alert, languages)],
         "awaits_alert": bool(calls),
         "order": order,
+        "script_language": languages[0],
         "order_shelters": sorted(list_available(order.room), key=lambda each: each != order.shelter) if order else [],
         "is_return_to_tell": is_return_to_tell and not has_words,
         "is_unchecked": case.contact_id is not None and case.source in engine.SELF_DECLARED,

@@ -139,7 +139,7 @@ def test_each_side_of_a_street_is_ordered_and_sent_home_on_its_own(crew, mayor):
     end = orders.order_return(mayor, zone, [even])
     assert ask_all(crew)[:2] == ["return", "leave"]
     assert list_ordered() == ["Bob", "Dan?"]
-    assert list_texted(end) == ["Ana"]
+    assert list_texted(end) == ["Ana", "Dan"]  # Dan's condition now names the odd side alone
     assert list_texted(orders.order_return(mayor, zone)) == ["Bob", "Dan"]
 
 

@@ -12,6 +12,7 @@ from boucle.during.cases.models import DOOR_FIELDS, Case, StatusUpdate
 from boucle.during.crisis.alerts.subscribers.actions import instruct
 from boucle.during.crisis.instructions import engine
 from boucle.during.crisis.instructions import queries as instructions_queries
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import AlertSubscriber, Room, Zone
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.orders.actions import occupants
@@ -37,7 +38,9 @@ def review(situation: Situation, condition: Q = IS_PERHAPS_INSIDE, *, drops_unus
     orders = instructions_queries.load_orders(situation)
     answers = {case: instructions_queries.decide_case(case, orders) for case in cases}
     leaving = [case for case in cases if case.is_evacuating and answers[case].may_have_to_leave]
+    doubted = [case for case in leaving if case.is_unlocated]
     _follow_answers(situation, {case: answers[case] for case in leaving})
+    _withdraw_guesses({case: answers[case] for case in doubted})
     others = {case: answers[case] for case in set(cases) - set(leaving)}
     _release(situation.room, [case for case in others if case.is_evacuating])
     for is_unsure in (True, False):
@@ -47,6 +50,17 @@ def review(situation: Situation, condition: Q = IS_PERHAPS_INSIDE, *, drops_unus
     if drops_unused:
         _drop_unused([case.pk for case, answer in others.items() if _has_no_reason_to_stay(case, answer)])
     status.announce(situation.pk)
+
+
+def follow_correction(row: Case, *, was_unsure: bool) -> None:
+    """A row has a new address. If it lies outside its lifted order, nobody needs to bring it home."""
+    if row.is_lifted and row.zone is not None and Impact(row.zone).judge(row.location) is False:
+        _release(row.situation.room, [row])
+    review(row.situation, Q(IS_PERHAPS_INSIDE, pk=row.pk), drops_unused=False)
+    row.refresh_from_db(fields=["zone", "instruction", "is_unlocated", *DOOR_FIELDS])
+    if was_unsure:
+        answer = instructions_queries.decide_case(row, instructions_queries.load_orders(row.situation))
+        _withdraw_guesses({row: answer})
 
 
 @transaction.atomic
@@ -113,6 +127,19 @@ def _follow_answers(situation: Situation, answers: dict[Case, engine.Answer]) ->
         if case.zone and case.zone.room_id != situation.pk:
             sharing.share(situation=case.zone.room.situation, case_ids=[case.pk])
             sharing.mark_ordered(situation=case.zone.room.situation, case_ids=[case.pk])
+
+
+def _withdraw_guesses(answers: dict[Case, engine.Answer]) -> None:
+    """A crisis that listed somebody only in doubt stops counting them, once another's order surely holds them."""
+    for case, answer in answers.items():
+        if case.is_unlocated or case.zone is None or case.origin not in LISTED_BY_ORDERS:
+            continue
+        orders = instructions_queries.load_orders(case.situation).all if case.listings.exists() else []
+        holding = [each.zone.room_id for each in orders if answer.is_inside(each.key) is not False]
+        listings = case.listings.filter(is_ordered=True, situation__closed_at=None)
+        guessed = listings.exclude(situation__in=[*holding, case.zone.room_id]).values_list("situation", flat=True)
+        if orders and guessed and not case.merged.exists():
+            sharing.withdraw(row=case, guessed=list(guessed), heir_id=case.zone.room_id)
 
 
 def _release(room: Room, cases: Sequence[Case]) -> None:

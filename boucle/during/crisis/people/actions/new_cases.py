@@ -12,7 +12,7 @@ from boucle.during.cases.actions import links, listing, reports, sharing, status
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
-from boucle.during.cases.models import DOOR_FIELDS, Case
+from boucle.during.cases.models import Case
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Declaration, Signal, Stay
 from boucle.during.crisis.orders import addresses
@@ -96,6 +96,7 @@ def add_rows(*, situation: Situation, rows: list[Case]) -> list[Case]:
 
 def change_address(*, row: Case, address: Address) -> None:
     """Correct a row's address, and so its door and its order."""
+    was_unsure = row.is_unlocated
     if not address.is_same_place(row.location):
         row.outside_of = None
     row.location = address._replace(words=fit(Case, "address", address.words))
@@ -107,8 +108,7 @@ def change_address(*, row: Case, address: Address) -> None:
         zones.place(row)
     row.save(update_fields=["address", "outside_of", *links.ORDER_FIELDS])
     share_with_evacuating(row.situation, [row])
-    releases.review(row.situation, Q(releases.IS_PERHAPS_INSIDE, pk=row.pk), drops_unused=False)
-    row.refresh_from_db(fields=["zone", "instruction", "is_unlocated", *DOOR_FIELDS])
+    releases.follow_correction(row, was_unsure=was_unsure)
     status.refresh([row.pk])
 
 
