@@ -42,7 +42,7 @@ def load_lines(lines):
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "addresses.csv"
         path.write_text("\n".join([*lines, ""]), encoding="utf-8")
-        return addresses_actions.load_addresses(paths=[path])
+        return addresses_actions.load_addresses(paths=[path], may_lose_streets=True)
 
 
 def load_nantua(streets=NANTUA_STREETS):

@@ -172,7 +172,7 @@ def test_queue_query_count_does_not_grow_with_the_backlog(bron: Territory, signe
 def test_dashboard_query_count_does_not_grow_with_the_backlog(bron: Territory, signed_in: SignedIn) -> None:
     coordinator = accounts.coordinator(bron)
     client = signed_in(coordinator)
-    row = contributions.contribution(territory=bron)
+    row = contributions.contribution(territory=bron, title="Soupe chaude 1")  # a long serial number is one more word
     client.get(f"/moderation/{row.reference}/")
     with CaptureQueriesContext(connection) as few:
         client.get(f"/moderation/{row.reference}/")

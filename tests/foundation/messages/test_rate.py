@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from django.template.loader import render_to_string
 
-from boucle.during.crisis.alerts.subscribers.audience import Preview
+from boucle.during.crisis.alerts.subscribers.preview import Preview
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions, queries
 from boucle.foundation.messages.enums import Template

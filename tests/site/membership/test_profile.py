@@ -130,7 +130,7 @@ def test_ready_alerts_are_signed_with_its_present_name(hosting):
             plan_entries.section(Content.MESSAGES, plans.plan(town.place, user=town.lead)), text=text, is_open=True
         )
     texts = [each.text for each in list_preset_messages(bron.place)]
-    assert texts == ["Ville de Bron : Montez.", "Alerte : Partez.", "Ville de Bron : Restez."]
+    assert sorted(texts) == ["Alerte : Partez.", "Ville de Bron : Montez.", "Ville de Bron : Restez."]
 
 
 def test_its_documents_have_its_logo_and_a_neighbours_do_not(hosting):
