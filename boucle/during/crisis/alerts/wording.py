@@ -37,10 +37,11 @@ class Wording:
     """`alerts` has the latest alert of each order, by its key. It remembers each text, so use one for many readers."""
 
     alerts: Mapping[str, PublicAlert]
+    names_shelters: bool = True  # a call script names those that have room now instead
     _words: dict[tuple[str, str], Words] = field(default_factory=dict)
 
-    def write(self, answer: Answer, homes: Sequence[Address], language: str, *, tells_end: bool = False) -> OwnMessage:
-        """The `homes` all have this answer. With `tells_end`, it adds that an order has ended. It has no sender yet."""
+    def write(self, answer: Answer, homes: Sequence[Address], language: str, *, adds_end: bool = False) -> OwnMessage:
+        """The `homes` all have this answer. With `adds_end`, it adds that an order has ended. It has no sender yet."""
         language = language if language in phrases.load_phrases()["languages"] else phrases.DEFAULT_LANGUAGES[0]
         if answer.instruction == Instruction.NONE:
             title = phrases.get_phrase("no_order", language)
@@ -50,7 +51,7 @@ class Wording:
             message = self._write_conditions(answer, homes, language)
         else:
             message = self._write_order(answer.order or answer.ended, answer, homes, language)
-        if not (tells_end and answer.ended and answer.orders):
+        if not (adds_end and answer.ended and answer.orders):
             return message
         end = self._name_subject(answer.ended, answer, homes, language)
         short_lines = [*message.short_lines, end] if message.short_lines else []
@@ -66,6 +67,7 @@ class Wording:
             title=f"{words.instruction} {words.subject}".strip(),
             lines=list(filter(None, lines)),
             advice=words.advice,
+            fallbacks=_list_fallbacks(words, _name_places(order, answer, homes, language)),
             has_free_text=bool(words.free),
             description=words.description,
         )
@@ -85,14 +87,25 @@ class Wording:
         return OwnMessage(language, "", ending[-1], [*lines, *ending], shelters, [*short_lines, *ending])
 
     def _name_subject(self, order: Order, answer: Answer, homes: Sequence[Address], language: str) -> str:
-        streets = _name_streets(homes) if answer.is_inside(order.key) else ""
-        places = streets or ", ".join(_list_places(order, homes, language))
+        places = _name_places(order, answer, homes, language)
         return _join(self._get_words(order, language).subject, places, language)
 
     def _get_words(self, order: Order, language: str) -> Words:
         if (order.key, language) not in self._words:
-            self._words[order.key, language] = _read_words(order, self.alerts.get(order.key, order.alert), language)
+            words = _read_words(order, self.alerts.get(order.key, order.alert), language)
+            self._words[order.key, language] = words if self.names_shelters else replace(words, shelters=())
         return self._words[order.key, language]
+
+
+def _list_fallbacks(words: Words, places: str) -> list[list[str]]:
+    """Leave out the hazard, then the shelter, then the street. The instruction is never left out."""
+    first = words.instruction or words.subject
+    return [[first, places, *words.shelters[:1]], [first, places], [first]]
+
+
+def _name_places(order: Order, answer: Answer, homes: Sequence[Address], language: str) -> str:
+    streets = _name_streets(homes) if answer.is_inside(order.key) else ""
+    return streets or ", ".join(_list_places(order, homes, language))
 
 
 def _list_conditions(places: Mapping[str, Sequence[str]], language: str) -> list[str]:

@@ -44,7 +44,6 @@ def describe_calls(case: Case) -> dict[str, Any]:
     must_leave = answer.instruction == Instruction.LEAVE
     order = answer.order.zone if answer.order and must_leave and not has_left else None
     languages = _list_languages(case, calls)
-    to_say_in = languages[1:] if order else languages  # an order to leave has its own script
     plain = dict.fromkeys(call.alert for call in calls if get_zone(call.alert) is None)
     awaits_order = any(call.alert not in plain for call in calls)
     to_read = [each for each in plain if not (must_leave and says_to_stay(each))]
@@ -61,7 +60,7 @@ def describe_calls(case: Case) -> dict[str, Any]:
         **obstacles,
         "callee": read_case(callee) if callee else None,
         "instruction": answer.instruction,
-        "messages_to_say": _write_answer(case, answer, to_say_in) if has_words else [],
+        "messages_to_say": _write_answer(case, answer, languages) if has_words else [],
         "alerts": [text for alert in to_read for text in _list_texts(alert, languages)],
         "awaits_alert": bool(calls),
         "order": order,
@@ -97,7 +96,8 @@ def _list_languages(case: Case, calls: list[AlertCall]) -> list[str]:
 def _write_answer(case: Case, answer: Answer, languages: list[str]) -> list[OwnMessage]:
     spoken_of = answer.orders or tuple(filter(None, [answer.ended]))
     alerts = {each.key: find_order_alert(each.zone) for each in spoken_of if each.zone}
-    wording = Wording({key: alert for key, alert in alerts.items() if alert})
+    announced = {key: alert for key, alert in alerts.items() if alert}
+    wording = Wording(announced, names_shelters=answer.instruction != Instruction.LEAVE)
     return [wording.write(answer, [case.location], language) for language in languages]
 
 

@@ -1,14 +1,17 @@
 """Le Plan-de-la-Tour has no address base when a fire evacuates four streets and keeps two indoors."""
 
 import csv
+from uuid import uuid4
 
 import pytest
 from django.test import Client
 from django.urls import reverse
 
 from boucle.during.cases.models import Case
+from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.shelters.actions import opening
 from boucle.foundation.core import phones, sms
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.addresses import actions as addresses_actions
@@ -88,6 +91,13 @@ def test_a_message_gives_the_instruction_then_the_readers_street_in_their_langua
     assert max(sms.measure_message(each).texts for each in texts.values()) <= 2
 
 
+def test_the_phone_script_has_the_words_of_the_message_and_the_households_own_street(night):
+    night.give(EVACUATED, steps="Passez par le stade.")
+    script = channels.get_script(night.mayor, night.find("Paul Martin"))
+    assert all(each in script for each in ("Quittez la zone", "chemin des Arbousiers", "Passez par le stade."))
+    assert "Muy" not in script
+
+
 def test_free_text_without_a_translation_follows_the_standard_phrases_as_written(night):
     night.give(EVACUATED, steps="Passez par le stade.")
     text = take_texts()[GERMAN]
@@ -147,3 +157,20 @@ def test_a_condition_names_every_street_or_says_that_there_are_others(night):
     )
     text = take_texts()[GARCIA]
     assert "ou une autre rue de la liste" in text and sms.measure_message(text).texts == 2
+
+
+@pytest.mark.parametrize("kind", ["evacuated", "confined", "ready"])
+def test_an_order_and_its_end_fit_in_two_sms_in_every_language(night, kind):
+    street = "avenue du Maréchal de Lattre de Tassigny"
+    numbers = {f"+3363998107{at}": code for at, (code, _name) in enumerate(phrases.list_languages("FR"))}
+    for number, language in numbers.items():
+        subscribe(night.crew, number, address=f"4 {street}", language=language)
+    draft = opening.ShelterDraft("Salle polyvalente Frédéric-Mistral", "2 place Foch")
+    shelter, _is_new = opening.open_shelter(room=night.crew.room, user=night.crew.mayor, draft=draft, form_key=uuid4())
+    zone = night.give(street, kind=kind, **({"shelter": f"shelter-{shelter.pk}"} if kind == "evacuated" else {}))
+    given = take_texts()
+    orders.order_return(night.mayor, zone)
+    ended = take_texts()
+    assert {sms.measure_message(texts[each]).texts for texts in (given, ended) for each in numbers} <= {1, 2}
+    assert all("Tassigny" in given[each] for each in numbers)
+    assert ("Mistral" in given["+33639981070"]) == (kind == "evacuated")

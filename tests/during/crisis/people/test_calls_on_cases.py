@@ -18,7 +18,7 @@ from tests.during.crisis.people.town import evacuate, find, tally, url
 from tests.factories import mutual_aid, situations
 from tests.factories.open_items import list_unattended
 
-WELFARE, ORDER, LIFTED = "de l’eau", "quitter", "Fin de l’évacuation"
+WELFARE, ORDER, LIFTED = "de l’eau", "Quittez la zone", "Fin de l’évacuation"
 
 
 def record(mayor, name, outcome, **data):

@@ -15,6 +15,7 @@ from boucle.during.crisis.group import actions as group_actions
 from boucle.during.crisis.models import Message, Signal, Team, Transfer
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.people.actions import help_requests, mentions
+from boucle.during.crisis.signals.actions import membership
 from boucle.during.crisis.signals.reporting.actions import finish_withdrawals
 from boucle.during.crisis.teams.actions import members
 from boucle.during.mutual_aid.matching.actions import erasure
@@ -132,7 +133,7 @@ def test_a_status_ends_no_signal_that_is_unread_or_about_somebody_else(crew, may
     submit(mayor, url(Case.objects.get()), status="hospital", unoffered=before_the_message)
     assert Signal.objects.get().is_open
     first, second = call(mayor, crew, **ORTIZ), call_about(crew, "new", name="Ana Roy")
-    mayor.post(page(first.signal, "act_on_signal"), {"do": "join", "other": second.signal_id})
+    membership.merge_signals(signal=first.signal, other=second.signal, user=crew.mayor)
     say(mayor, find(crew, "Ortiz"), "left")
     assert Signal.objects.get(pk=first.signal_id).is_open
     say(mayor, find(crew, "Roy"), "hospital")
@@ -141,7 +142,7 @@ def test_a_status_ends_no_signal_that_is_unread_or_about_somebody_else(crew, may
 
 def test_a_team_sent_to_one_of_two_households_of_a_signal_goes_to_its_door_and_leaves_the_other_waiting(crew, mayor):
     first, second = call(mayor, crew, **ORTIZ), call_about(crew, "new", name="Ana Roy", place="9 rue Haute")
-    mayor.post(page(first.signal, "act_on_signal"), {"do": "join", "other": second.signal_id})
+    membership.merge_signals(signal=first.signal, other=second.signal, user=crew.mayor)
     shared = Signal.objects.get(messages=first.pk)
     submit(mayor, url(find(crew, "Roy"), "party_team"), title="Aller la chercher", to="Navette")
     assert Task.objects.get(is_rescue=True).detail == "9 rue Haute"

@@ -14,9 +14,10 @@ class OwnMessage:
     language: str
     speaker: str
     title: str  # it names no address, since a subject shows on a locked screen
-    lines: Sequence[str]  # what is never left out
+    lines: Sequence[str]  # what matters more than any advice
     advice: Sequence[str] = ()  # standard phrases, most useful first
     short_lines: Sequence[str] = ()  # `lines` with fewer streets, which do only beside a link to them all
+    fallbacks: Sequence[Sequence[str]] = ()  # ever shorter `lines`, for scripts in which an SMS holds 67 characters
     has_free_text: bool = False
     description: str = ""
     link: str = ""
@@ -62,6 +63,9 @@ def _iter_versions(message: OwnMessage, link: str) -> Iterator[list[str]]:
     yield list(message.lines)
     if link and message.short_lines:
         yield [*message.short_lines, link]
+    for lines in message.fallbacks:
+        yield [*lines, link]
+        yield list(lines)
 
 
 def _compose(message: OwnMessage, parts: Sequence[str], *, has_link: bool) -> str:

@@ -102,7 +102,7 @@ class Households:
         return self._messages[name]
 
     def write_answer(self, answer: Answer, homes: Sequence[Address], language: str) -> OwnMessage:
-        return self._wording.write(answer, homes, language, tells_end=self._tells_end(answer))
+        return self._wording.write(answer, homes, language, adds_end=self._adds_end(answer))
 
     def sign(self, message: OwnMessage, alert: PublicAlert, territory_id: int) -> OwnMessage:
         """Add the sender, and the link to the page of the reader's own commune."""
@@ -154,7 +154,7 @@ class Households:
         if any(answer.order and answer.order.zone is None for _home, answer in judged):
             return None  # the alert for their whole commune says to leave, and has its own sending
         told = told if told and told.alert_id in self.announced.sent else None
-        concerned = [(home, answer) for home, answer in judged if answer.orders or self._tells_end(answer)]
+        concerned = [(home, answer) for home, answer in judged if answer.orders or self._adds_end(answer)]
         returning = [(home, answer) for home, answer in judged if answer.ended]
         alert = self._find_carrier(concerned) or (self.announced.sent[told.alert_id] if told else None)
         if alert is None:
@@ -180,7 +180,7 @@ class Households:
         return sending.told is None and is_unannounced
 
     def _find_carrier(self, concerned: Judged) -> PublicAlert | None:
-        if any(self._tells_end(answer) for _home, answer in concerned):
+        if any(self._adds_end(answer) for _home, answer in concerned):
             return self.announced.carriers.get(self.announced.current_key)
         found = (self.announced.carriers.get(order.key) for _home, answer in concerned for order in answer.orders)
         return max(filter(None, found), key=lambda each: self.announced.ranks[each.pk], default=None)
@@ -204,9 +204,9 @@ class Households:
 
     def _sends_home(self, answer: Answer) -> bool:
         has_left = answer.ended is not None and answer.ended.instruction == Instruction.LEAVE
-        return has_left and not answer.may_have_to_leave and (self._tells_end(answer) or not answer.orders)
+        return has_left and not answer.may_have_to_leave and (self._adds_end(answer) or not answer.orders)
 
-    def _tells_end(self, answer: Answer) -> bool:
+    def _adds_end(self, answer: Answer) -> bool:
         return answer.ended is not None and answer.ended is self.announced.ending
 
     def _build_key(self, answer: Answer) -> str:

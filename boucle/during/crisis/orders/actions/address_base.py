@@ -52,7 +52,7 @@ def follow_new_base(**kwargs: Any) -> None:
         with transaction.atomic():
             actions.lock_room(situation.room)
             releases.review(situation, releases.IS_UNDER_ORDER | releases.IS_PERHAPS_INSIDE)
-    instruct.tell_everybody()
+    instruct.notify_everybody()
 
 
 def follow_cases(*, ids: Sequence[int], **kwargs: Any) -> None:

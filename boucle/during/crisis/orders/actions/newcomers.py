@@ -49,7 +49,7 @@ def _order_unlisted(zone: Zone, found: Iterable[residents.Found]) -> None:
 def add_people(*, people: Sequence[RegisteredPerson], **kwargs: Any) -> None:
     for impact in _iter_orders(people[0].territory_id) if people else ():
         _order_unlisted(impact.zone, residents.iter_people(impact, people))
-    instruct.tell(contact_ids=[each.contact_id for each in people])
+    instruct.notify(contact_ids=[each.contact_id for each in people])
 
 
 def follow_sites(*, entries: Sequence[Site], verb: EntryVerb, changed: dict[str, list[str]], **kwargs: Any) -> None:
@@ -117,7 +117,7 @@ def update_registered(*, instance: RegisteredPerson, created: bool, **kwargs: An
             _follow_move(case, instance)
         status.refresh([case.pk])
     if not created:
-        instruct.tell(contact_ids=[instance.contact_id])
+        instruct.notify(contact_ids=[instance.contact_id])
 
 
 def _follow_move(case: Case, person: RegisteredPerson) -> None:

@@ -75,7 +75,7 @@ def remove_from_zone(*, case: Case, user: User) -> None:
     rows = Case.objects.filter(queries.match_group(case))
     rows.update(outside_of=keys)
     note_outside(case=case, user=user)
-    tell_household(list(rows))
+    notify_household(list(rows))
 
 
 def note_outside(*, case: Case, user: User) -> None:
@@ -88,25 +88,23 @@ def reconsider(zone: Zone, former: Zone) -> None:
     """An order has been widened. A member's "lives outside" gives way only if the new part surely holds the address."""
     situation = zone.room.situation
     key = instructions_queries.get_key(zone)
-    dismissed = [
-        each for each in queries.select_all(situation).exclude(outside_of=None) if key in (each.outside_of or ())
-    ]
+    outside = queries.select_all(situation).exclude(outside_of=None)
+    dismissed = [each for each in outside if key in (each.outside_of or ())]
     if not dismissed:
         return
     versions = map(instructions_queries.build_order, (former, zone))
     before, after = (instructions_queries.load_orders(situation, each) for each in versions)
     for case in dismissed:
-        if engine.decide(case.location, after).is_inside(key) and not engine.decide(case.location, before).is_inside(
-            key
-        ):
+        was_inside = engine.decide(case.location, before).is_inside(key)
+        if not was_inside and engine.decide(case.location, after).is_inside(key):
             case.outside_of = [each for each in case.outside_of or () if each != key]
     bulk_update(dismissed, ["outside_of"])
 
 
-def tell_household(rows: Sequence[Case]) -> None:
+def notify_household(rows: Sequence[Case]) -> None:
     ids = [params.parse_int(each.key.removeprefix("subscriber:"), 0) for each in rows if each.origin == "subscriber"]
     subscribers = AlertSubscriber.objects.filter(pk__in=ids).values_list("pk", flat=True)
-    instruct.tell(subscriber_ids=list(subscribers), contact_ids=[each.contact_id for each in rows if each.contact_id])
+    instruct.notify(subscriber_ids=list(subscribers), contact_ids=[each.contact_id for each in rows if each.contact_id])
 
 
 def _follow_answers(situation: Situation, answers: dict[Case, engine.Answer]) -> None:

@@ -183,9 +183,9 @@ def _drop_dismissed(zone: Zone, found: list[residents.Found]) -> list[residents.
     key = instructions_queries.get_key(zone)
 
     def is_dismissed(draft: Case) -> bool:
-        return draft.key in dismissals and not engine.decide(draft.location, orders, dismissals[draft.key]).is_inside(
-            key
-        )
+        if draft.key not in dismissals:
+            return False
+        return not engine.decide(draft.location, orders, dismissals[draft.key]).is_inside(key)
 
     return [each for each in found if not is_dismissed(each[0])]
 

@@ -34,7 +34,7 @@ def place_case(*, case: Case, chosen: Address, user: User | None) -> None:
     source = StatusSource.STAFF if user else StatusSource.SELF
     note = site_gettext("The address was placed.")
     status.add_updates([StatusUpdate(case=case, source=source, user=user, at=clock.now(), note=note)])
-    releases.tell_household(list(Case.objects.filter(queries.match_group(case))))
+    releases.notify_household(list(Case.objects.filter(queries.match_group(case))))
     if user and case.is_evacuating and not case.is_unlocated and _cannot_leave_alone(case):
         roll.presume_transport([case.pk])
 

@@ -33,7 +33,7 @@ Group = tuple[str, AlertText, list[Recipient]]  # a channel, a text, and those w
 def start_dispatch(alert: PublicAlert, **kwargs: Any) -> None:
     """Start sending an alert, in the transaction that approves it. An exercise's alert is sent to nobody."""
     if alert.follows is not None and alert.zone_id != alert.follows.zone_id:  # the streets that a return keeps
-        instruct.forget(deliveries.list_waiting(alert.follows))
+        instruct.mark_not_received(deliveries.list_waiting(alert.follows))
     cancel_replaced(alert)
     if alert.status == CapStatus.ACTUAL and alert.room.situation.nature in PUBLIC_NATURES and not alert.is_silent:
         AlertDispatch.objects.create(alert=alert)
@@ -117,8 +117,8 @@ def queue_current_alerts(*subscriber_ids: int) -> None:
     resumed = refused.exclude(number__in=OptOut.objects.values("number"))
     if lost := list(resumed.values_list("number", flat=True)):
         resumed.delete()
-        instruct.forget(lost)
-    instruct.tell(subscriber_ids=subscriber_ids)
+        instruct.mark_not_received(lost)
+    instruct.notify(subscriber_ids=subscriber_ids)
 
 
 def resume_alerts(sender: object, *, number: str, **kwargs: object) -> None:

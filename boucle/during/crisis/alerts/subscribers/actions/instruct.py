@@ -36,7 +36,7 @@ from boucle.foundation.sms.models import OutgoingSms
 NOT_RECEIVED = "not received"  # in place of an answer, so that whichever comes next is sent
 
 
-def tell(*, subscriber_ids: Collection[int] = (), contact_ids: Collection[int] = ()) -> None:
+def notify(*, subscriber_ids: Collection[int] = (), contact_ids: Collection[int] = ()) -> None:
     """Write to these subscribers and people of the register, if their instruction has changed."""
     if not (subscriber_ids or contact_ids) or not _select_dispatches().exists():
         return
@@ -47,7 +47,7 @@ def tell(*, subscriber_ids: Collection[int] = (), contact_ids: Collection[int] =
     queue_sendings(households, households.plan(found))
 
 
-def tell_everybody() -> None:
+def notify_everybody() -> None:
     """Have the worker go through all households again. The sending of any order does so."""
     if latest := _select_dispatches().filter(alert__zone__ended_at=None).last():
         AlertDispatch.objects.filter(pk=latest.pk).update(last_subscriber_id=0, finished_at=None)
@@ -58,7 +58,7 @@ def _select_dispatches() -> QuerySet[AlertDispatch]:
     return AlertDispatch.objects.filter(alert__zone__in=Zone.objects.filter(instructions_queries.match_recent()))
 
 
-def forget(destinations: Iterable[str]) -> None:
+def mark_not_received(destinations: Iterable[str]) -> None:
     """Record that the last instruction did not reach these destinations."""
     digests = list(last_instructions.compute_digests(destinations).values())
     for start in range(0, len(digests), recipients.CHUNK_SIZE):

@@ -239,7 +239,7 @@ def remove_subscribers(subscribers: QuerySet[AlertSubscriber]) -> int:
     Contact.objects.filter(pk__in=contact_ids).delete()
     # A number has one call for all its subscriptions, so another may have to take it over.
     for other in AlertSubscriber.objects.filter(destination__in=awaited, confirmed_at__isnull=False):
-        instruct.forget([get_call_name(other.destination, other.pk)])
+        instruct.mark_not_received([get_call_name(other.destination, other.pk)])
         dispatch.queue_current_alerts(other.pk)
     return count
 
