@@ -50,9 +50,10 @@ def give_order(client, room, **fields):
     return approve(client, draft_order(client, room, **fields)).zone
 
 
-def draft_return(client, zone, streets=None):
+def draft_return(client, zone, streets=None, **fields):
     url = reverse("crisis:end_order", args=[zone.room_id, zone.pk])
-    return _find_alert(submit(client, client.get(url), url, **({"streets": streets} if streets else {})))
+    fields |= {"streets": streets} if streets else {}
+    return _find_alert(submit(client, client.get(url), url, **fields))
 
 
 def order_return(client, zone, streets=None):

@@ -94,6 +94,7 @@ def call_report_and_debrief(page):
     follow(page, "Synthèse")
     open_menu(page)
     follow(page, "Clôture")
+    page.get_by_label("Il ferme maintenant").check()
     press(page, "Voir le récapitulatif")
     page.locator("button[value=close]").click()
     expect(page.get_by_label("Que s’est-il passé")).to_have_value("")

@@ -37,7 +37,7 @@ def test_a_crisis_puts_help_and_the_town_s_number_before_the_search(client, plac
     HelpRules.objects.create(territory=place, phone="04 65 71 00 00")
     situations.situation(place)
     page = client.get("/").text.partition("<body")[2]
-    links = ["/neighbours/ask/", "?ouvert=1", "/report/", "tel:0465710000", 'role="search"']
+    links = ["/evacuation/", "?ouvert=1", "/report/", "tel:0465710000", 'role="search"']
     assert [page.index(each) for each in links] == sorted(page.index(each) for each in links)
 
 

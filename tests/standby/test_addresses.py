@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 from django.db import transaction
 
-from boucle.during.cases.enums import CaseKind
+from boucle.during.cases.enums import CaseKind, CaseOrigin
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import actions as maps_actions
@@ -65,7 +65,9 @@ def add_household(address):
     situation = Room.objects.get().situation
     draft = new_cases.CaseDraft(kind=CaseKind.HOUSEHOLD, name="Odile Gentiane", size=2)
     home = reader.read_address(address, situation.territory)
-    return new_cases.add_row(situation=situation, draft=draft.with_address(home), key="staff:1")[0]
+    return new_cases.add_row(situation=situation, draft=draft.with_address(home), origin=CaseOrigin.STAFF, reference=1)[
+        0
+    ]
 
 
 def place(case, address):

@@ -80,8 +80,8 @@ def test_a_signal_does_not_count_a_message_whose_move_is_in_conflict(db):
 def test_a_dated_copy_that_both_sides_made_has_its_history_once(db):
     situation = rooms.crew().room.situation
     fields = {"territory": situation.territory, "kind": "person"}
-    case = situation.held_cases.create(key="register:1", **fields)
-    copy = situation.held_cases.create(key=f"register:kept:{case.pk}", continued_as=case, **fields)
+    case = situation.held_cases.create(origin="register", key="register:1", **fields)
+    copy = situation.held_cases.create(origin="register", key=f"register:kept:{case.pk}", continued_as=case, **fields)
     update = copy.updates.create(status="warned", source="door", at=clock.now())
     line = changes.load_row(StatusUpdate, update.pk) | {"id": 10**6, "case_id": 10**6}
     on_laptop = [

@@ -57,6 +57,13 @@ class Given:
     zone: object = None
 
 
+def list_overtaken(given, by):
+    """Return the lesser orders in force whose whole area must leave."""
+    leaving = {each.line for each in by if each.instruction == "leave" and not each.has_ended}
+    leaving |= {"even"} if "lavoir" in leaving else set()
+    return [each for each in given if each.instruction != "leave" and each.line in leaving and not each.has_ended]
+
+
 def expect(address, given, *, has_base):
     """With no base, a street that no order names may be another spelling of one that is named."""
     street, *inside = HOMES[address]
@@ -92,8 +99,9 @@ def test_the_answer_is_the_ledgers_for_any_three_orders(db, has_base):
 STORIES = {
     "opposite orders": "leave four, stay lavoir, base, end 0, end 1",
     "one side": "stay lavoir, leave even, ready four, base, end 1, end 0",
-    "a graver order ends first": "ready lavoir, stay four, leave four, end 2, base, end 1",
+    "a graver order ends first": "ready lavoir, stay four, leave four, end-alone 2, base, end 1",
     "with a base": "base, stay lavoir, leave even, leave four, end 1, end 0",
+    "an evacuation overtakes an order to stay in": "stay four, leave four, leave lavoir, end 1, end 2",
     "the same order twice": "leave even, leave lavoir, end 0, stay four, end 1",
 }
 
@@ -123,8 +131,13 @@ class Town:
             address_towns.load_nantua()
             self.has_base = True
         elif verb == "end":
+            ended = self.given[int(what)]
+            for each in [ended, *list_overtaken(self.given, by=[ended])]:
+                each.has_ended = True
+            orders.order_return(self.mayor, ended.zone)
+        elif verb == "end-alone":
             self.given[int(what)].has_ended = True
-            orders.order_return(self.mayor, self.given[int(what)].zone)
+            orders.approve(self.mayor, orders.draft_return(self.mayor, self.given[int(what)].zone, lifted=[]))
         else:
             zone = orders.give_order(self.mayor, self.crew.room, kind=KINDS[verb], streets=LINES[what])
             self.given.append(Given(verb, what, zone=zone))
@@ -163,7 +176,9 @@ class Town:
         return 201
 
 
-@pytest.mark.parametrize("story", tiers.sample(STORIES, ["opposite orders", "one side"]))
+@pytest.mark.parametrize(
+    "story", tiers.sample(STORIES, ["opposite orders", "one side", "an evacuation overtakes an order to stay in"])
+)
 def test_every_channel_gives_the_ledgers_answer(db, gateway, monkeypatch, story):
     town = Town(monkeypatch)
     before = dict.fromkeys(HOMES, "none")
@@ -192,6 +207,10 @@ def check_exceptions(town):
         html.fromstring(Client().get(f"/t/{town.place.slug}/alerts/").text).xpath("//p[@class='alert__scope']/text()")
     )
     leaving = {LINES[each.line].lower() for each in town.given if each.instruction == "leave" and not each.has_ended}
+    home = Client().get(f"/t/{town.place.slug}/").text
+    staying = [each for each in town.given if each.instruction == "stay" and not each.has_ended]
+    if staying and all(each in list_overtaken(town.given, by=town.given) for each in staying):
+        assert "Ordre de mise à l’abri" not in home
     for excepted in re.findall(r"devez partir\s: (.*?(?:Four|Lavoir)(?: côté pair)?)", page):
         assert excepted.lower() in leaving
 
@@ -216,6 +235,8 @@ def check_words(town, address, true, by_channel):
     for email in by_channel["email"] if true == "return" and script else ():
         assert set(ENDINGS.findall(email)) == set(ENDINGS.findall(script)), (address, email, script)
     assert not [each for each in by_channel["SMS"] if "..." in each]
+    for conditions in (re.findall("habitez ([^:]*):", each) for each in by_channel["email"]):
+        assert " ".join(conditions).lower().count("rue du four") <= 1, conditions
     assert not [each for each in by_channel["email"] if each.count("Si vous habitez") > 1]  # the others: "Sinon, si"
 
 

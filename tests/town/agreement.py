@@ -10,7 +10,7 @@ from boucle.during.cases.enums import CaseState
 from boucle.during.crisis.reports import figures as report_figures
 from boucle.foundation.situations.models import Situation
 from tests.town import checks, figures, orders
-from tests.town.ledger import CASUALTY, NO_NEWS, RESCUE, SAFE, STATES, STAYS, TRANSPORT
+from tests.town.ledger import CASUALTY, RESCUE, SAFE, STATES, STAYS, TO_CONFIRM, TRANSPORT
 from tests.town.night import Night, get_street
 from tests.town.world import Household
 
@@ -48,8 +48,11 @@ def check_figures_agree(night: Night, crisis: Situation) -> None:
     handover = checks.read_text(secretary.get(reverse("crisis:handover", args=[crisis.pk])))
     people = {"list": figures.read_list(secretary, crisis), "handover": figures.read_handover(secretary, crisis)}
     doors = {"handover": set(map(int, re.findall(r"(\d+) portes? à vérifier", handover))) or {0}}
-    if crisis.territory == night.town.group:  # its overview and report are about every room, the rest about its own
+    if crisis.territory == night.town.group:  # its list is about its own room, and the rest about every room
+        people["list"] = overview
         check_group_total(night, crisis, overview)
+        own = handover.partition("Personnes et portes à suivre")[2]  # after the figures of every room
+        doors["handover"] = set(map(int, re.findall(r"(\d+) portes? à vérifier", own))) or {0}
         doors["list"] = {tally.count_cases(crisis).open_addresses}
     else:
         people["overview"] = overview
@@ -67,7 +70,7 @@ def check_group_total(night: Night, crisis: Situation, overview: dict) -> None:
     *rows, total = figures.read_group_table(night.get_secretary(crisis), crisis).values()
     assert total == overview, f"The group's table says {total}, and its overview {overview}."
     # A possible duplicate in another commune moves people from safe to no news in the total only.
-    for states in ([RESCUE], [TRANSPORT], [STAYS], [CASUALTY], [NO_NEWS, SAFE]):
+    for states in ([RESCUE], [TRANSPORT], [STAYS], [CASUALTY], [TO_CONFIRM, SAFE]):
         added = sum(figures.count(row, *states) for row in rows)
         assert added == figures.count(total, *states), f"The group's rows {rows} do not make {total}."
     lists = [queries.select_cases(each).filter(queries.IS_NAMED) for each in night.crises]

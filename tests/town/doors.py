@@ -14,6 +14,7 @@ from tests.factories.orders import submit_area
 from tests.html_forms import submit
 from tests.town import checks, staff, world
 from tests.town.ledger import BELGIAN_STREETS, FRENCH_STREETS, KINDS, NUMBERS, Ledger, Order, Resident
+from tests.town.town_helpers import send_news
 
 NAMES = "Collard Bouzid Thonnard Lambotte Renkin Dethier Monfort Servais Closset Pirard Hansenne Gilson Wuidar".split()
 
@@ -85,7 +86,7 @@ def register(ledger: Ledger, resident: Resident) -> None:
 def ask_for_transport(ledger: Ledger, resident: Resident) -> None:
     visitor = ledger.town.front.open()
     who = {"name": resident.name, "phone": resident.phone, "address": ledger.write_address(resident)}
-    page = submit(visitor, visitor.get(f"/t/{ledger.commune.slug}/evacuation/"), what="transport", **who)
+    page = send_news(visitor, visitor.get(f"/t/{ledger.commune.slug}/evacuation/"), what="transport", **who)
     assert page.status_code == 200, "The form was refused."
     resident.has_given_news = True
 

@@ -1,4 +1,4 @@
-"""Read the six states as staff do, on each page and document. A figure is "4", or "au moins 4"; zeros are left out."""
+"""Read the six states as staff do, on each page and document. Zeros are left out."""
 
 import io
 import re
@@ -10,11 +10,26 @@ from pypdf import PdfReader
 from tests.html_forms import submit
 from tests.town.ledger import STATES
 
-FIGURE = r"(?:au moins |environ )?\d+"
+FIGURE = r"\d+"
+DOUBTS = {
+    "dangers": "Dangers possibles",
+    "sizes": "Foyers de taille inconnue",
+    "twice": "Personnes peut-être comptées deux fois",
+    "safe": "Dites en sécurité",
+    "outside": "Encore chez elles",
+    "addresses": "Adresses à vérifier",
+}
 
 
 def read_overview(secretary, crisis) -> dict[str, str]:
     return _read_tiles(secretary.get(reverse("crisis:board", args=[crisis.pk])))
+
+
+def read_doubt(secretary, crisis) -> dict[str, int]:
+    """Read the line beside the overview's figures, by the first words of each of its parts."""
+    words = " ".join(_list_texts(secretary.get(reverse("crisis:board", args=[crisis.pk])), "//*[@id='doubt']"))
+    found = {name: re.search(rf"{label}\D*(\d+)", words) for name, label in DOUBTS.items()}
+    return {name: int(each[1]) if each else 0 for name, each in found.items()}
 
 
 def read_handover(secretary, crisis) -> dict[str, str]:
@@ -56,7 +71,7 @@ def read_group_table(secretary, crisis) -> dict[str, dict[str, str]]:
 
 
 def count(figures: dict[str, str], *states: str) -> int:
-    return sum(int(figures.get(state, "0").split()[-1]) for state in states or STATES)
+    return sum(int(figures.get(state, "0")) for state in states or STATES)
 
 
 def _begin_report(secretary, crisis) -> str:
@@ -65,9 +80,8 @@ def _begin_report(secretary, crisis) -> str:
 
 
 def _parse_report(words: str) -> dict[str, str]:
-    """A report gives “at least” as the unit of its figure."""
-    found = re.search(" ".join(rf"{state}\D* (\d+(?: au moins)?)" for state in STATES), words)
-    return _pair(re.sub(r"(\d+) au moins", r"au moins \1", each) for each in found.groups()) if found else {}
+    found = re.search(" ".join(rf"{state}\D* (\d+)" for state in STATES), words)
+    return _pair(found.groups()) if found else {}
 
 
 def _read_tiles(page) -> dict[str, str]:

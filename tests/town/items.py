@@ -29,7 +29,8 @@ def check_awaiting(ledger: Ledger) -> None:
     for resident in ledger.residents:
         if resident.state not in (RESCUE, TRANSPORT):
             continue
-        rows = [row for tab in tabs for row in tab if resident.name in row]
+        # Their SMS is a row of its own until somebody says whom it is about.
+        rows = [row for tab in tabs for row in tab if resident.name in row and not row.startswith("SMS de")]
         assert len(rows) == 1, f"{resident.name}, {resident.state}, has these rows: {rows}."
         if resident.state == RESCUE:
             assert "À secourir" in rows[0], f"{resident.name} is to rescue, and their row says “{rows[0]}”."

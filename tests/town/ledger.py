@@ -13,8 +13,8 @@ PARTS = {"": NUMBERS, "côté pair": (2, 4, 6, 8), "côté impair": (1, 3, 5, 7)
 PARTS["jusqu'au pont"] = NUMBERS
 KINDS = {"leave": "evacuated", "stay": "confined", "ready": "ready"}  # gravest first
 LANDMARKS = ("la ferme après le pont", "derrière l'église")
-STATES = ("À secourir", "À transporter", "Sans nouvelles", "Reste sur place", "Victime", "En sécurité")
-RESCUE, TRANSPORT, NO_NEWS, STAYS, CASUALTY, SAFE = STATES
+STATES = ("À secourir", "À transporter", "À confirmer", "Reste sur place", "Victime", "En sécurité")
+RESCUE, TRANSPORT, TO_CONFIRM, STAYS, CASUALTY, SAFE = STATES
 
 
 @dataclass(eq=False)
@@ -87,13 +87,11 @@ class Ledger:
         return next((each for each in KINDS if each in holding), "")
 
     def count_states(self) -> dict[str, str]:
-        """A household that never said how many they are counts as at least one."""
+        """A household that never said how many they are counts as one."""
         figures = {}
         for state in STATES:
             if households := [each for each in self.residents if each.state == state]:
-                people = sum(each.size if each.has_given_size else 1 for each in households)
-                is_exact = all(each.has_given_size for each in households)
-                figures[state] = str(people) if is_exact else f"au moins {people}"
+                figures[state] = str(sum(each.size if each.has_given_size else 1 for each in households))
         return figures
 
     def write_address(self, resident: Resident) -> str:

@@ -8,8 +8,9 @@ from boucle.foundation.core import clock
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Incoming
 from tests.html_forms import submit
-from tests.town import checks, staff
+from tests.town import checks, staff, town_helpers
 from tests.town.night import Night, get_street, start_crisis
+from tests.town.town_helpers import send_news
 from tests.town.world import STREETS, Household
 
 
@@ -38,7 +39,7 @@ def declare(night: Night, household: Household) -> None:
     night.town.note(f"{household.name}, {household.address}, fill in the evacuation form: {status}.")
     visitor = night.town.front.open()
     who = {"name": household.name, "phone": household.phone, "size": household.size, "address": household.address}
-    receipt = submit(visitor, visitor.get(f"/t/{household.commune.slug}/evacuation/"), what=status, **who)
+    receipt = send_news(visitor, visitor.get(f"/t/{household.commune.slug}/evacuation/"), what=status, **who)
     assert receipt.status_code == 200, "The form was refused."
     night.hear(household, is_well=status == "safe")
 
@@ -143,9 +144,7 @@ def replace_second_crisis(night: Night, _crisis) -> None:
     if Zone.objects.filter(room=crisis.pk).exists() or crisis.territory == night.town.group:
         return
     night.town.note(f"{crisis} is closed.")
-    url = reverse("moderation:situation_close", args=[crisis.territory.slug, crisis.slug])
-    secretary = night.get_secretary(crisis)
-    submit(secretary, submit(secretary, secretary.get(url), step="preview"), step="close")
+    town_helpers.close(night.get_secretary(crisis), crisis)
     night.crises.pop()
     start_crisis(night, crisis.territory)
 

@@ -10,7 +10,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from tests.factories.orders import submit_area
 from tests.html_forms import submit
-from tests.town import checks
+from tests.town import checks, town_helpers
 from tests.town.night import Night, get_street
 from tests.town.world import STREETS, Household
 
@@ -110,8 +110,6 @@ def end(night: Night, order: Order, count: int) -> None:
 
 def close(night: Night, crisis: Situation) -> None:
     night.town.note(f"{crisis} is closed.")
-    url = reverse("moderation:situation_close", args=[crisis.territory.slug, crisis.slug])
-    secretary = night.get_secretary(crisis)
-    submit(secretary, submit(secretary, secretary.get(url), step="preview"), step="close")
+    town_helpers.close(night.get_secretary(crisis), crisis)
     crisis.refresh_from_db()
     assert crisis.is_closed

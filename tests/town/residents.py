@@ -4,7 +4,7 @@ from boucle.during.crisis.group import transfers
 from boucle.during.mutual_aid.models import SmsReply
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Incoming
-from tests.html_forms import submit
+from tests.town.town_helpers import send_news
 from tests.town.world import Call, Household, Town
 
 SUBJECTS = (
@@ -32,8 +32,7 @@ def ask_for_help(town: Town, household: Household, page: str = "commune", **answ
     form = visitor.get(f"/t/{place.slug}/neighbours/ask/")
     text = _write(town, household, "asks for help", page, answers)
     fields = {"text": text, "address": household.address, "phone": household.phone, "theme": "manger"}
-    need = {"what": "need"} if 'name="what"' in form.text else {"in_danger": "no"}  # the crisis form, or the usual one
-    return _send(town, visitor, form, fields | need | answers)
+    return _send(town, visitor, form, fields | {"in_danger": "no"} | answers)
 
 
 def ask_for_transport(town: Town, household: Household, page: str = "commune", **answers):
@@ -92,5 +91,5 @@ def _write(town: Town, household: Household, verb: str, page: str, answers: dict
 def _send(town: Town, visitor, form, answers: dict):
     """The page lists the communes. Any other answer is posted directly, as from a page that asked for free text."""
     if "commune" in answers and answers["commune"] not in [each.name for each in town.communes]:
-        return submit(visitor, form, unoffered={"commune": answers.pop("commune")}, **answers)
-    return submit(visitor, form, **answers)
+        return send_news(visitor, form, unoffered={"commune": answers.pop("commune")}, **answers)
+    return send_news(visitor, form, **answers)

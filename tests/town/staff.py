@@ -15,7 +15,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from tests.factories.orders import submit_area
 from tests.html_forms import submit
-from tests.town import checks
+from tests.town import checks, town_helpers
 from tests.town.world import Town
 
 SHELTERS = ("Gymnase Nord", "Salle des Fêtes")
@@ -110,10 +110,7 @@ def evacuate(town: Town, place: Territory) -> None:
 def close_crisis(town: Town, place: Territory) -> None:
     town.note(f"{place} closes its crisis.")
     situation = town.crises.pop(place)
-    url = reverse("moderation:situation_close", args=[place.slug, situation.slug])
-    secretary = town.secretaries[place]
-    preview = submit(secretary, secretary.get(url), step="preview")
-    submit(secretary, preview, step="close")
+    town_helpers.close(town.secretaries[place], situation)
     assert Situation.objects.get(pk=situation.pk).is_closed
 
 

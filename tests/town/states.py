@@ -7,11 +7,12 @@ from boucle.during.crisis.people.actions import mentions
 from boucle.foundation.core import clock
 from tests.html_forms import Form, submit
 from tests.town import checks, doors, figures
-from tests.town.ledger import CASUALTY, NO_NEWS, RESCUE, SAFE, STAYS, TRANSPORT, Ledger, Order, Resident
+from tests.town.ledger import CASUALTY, RESCUE, SAFE, STAYS, TO_CONFIRM, TRANSPORT, Ledger, Order, Resident
+from tests.town.town_helpers import send_news
 
 ANSWERS = {"danger": RESCUE, "missing": RESCUE, "transport": TRANSPORT, "staying": STAYS, "safe": SAFE}
 # What staff choose on a case's page to say each state.
-CHOICES = {RESCUE: "help", TRANSPORT: "transport", NO_NEWS: "to_warn", STAYS: "refuses", CASUALTY: "hospital"}
+CHOICES = {RESCUE: "help", TRANSPORT: "transport", TO_CONFIRM: "to_warn", STAYS: "refuses", CASUALTY: "hospital"}
 CHOICES[SAFE] = "left"
 SIZE_CHANCE = 0.7  # that a form says how many they are
 PAGES = {"overview": figures.read_overview, "list": figures.read_list}
@@ -28,7 +29,7 @@ def declare(ledger: Ledger, resident: Resident, what: str = "") -> None:
     what = what or ledger.town.rng.choice(["safe", "safe", "transport", "staying"])
     visitor = ledger.town.front.open()
     form = visitor.get(f"/t/{ledger.commune.slug}/evacuation/")
-    assert submit(visitor, form, **_answer(ledger, resident, what)).status_code == 200, "The form was refused."
+    assert send_news(visitor, form, **_answer(ledger, resident, what)).status_code == 200, "The form was refused."
 
 
 def phone(ledger: Ledger, resident: Resident) -> None:
@@ -61,7 +62,7 @@ def give(ledger: Ledger, street: str) -> None:
     order = doors.give(ledger, (street, ""))
     for each in ledger.residents:
         if order.holds(each.house) and each.state == SAFE and not each.is_checked_in_last:
-            each.state = NO_NEWS
+            each.state = TO_CONFIRM
 
 
 def end(ledger: Ledger, order: Order) -> None:
@@ -85,6 +86,9 @@ def check_states(ledger: Ledger, readers: dict) -> None:
     for name, read in readers.items():
         shown = read(ledger.secretary, ledger.crisis)
         assert shown == true, f"The {name} says {shown}, and the ledger {true}."
+    unknown = sum(bool(each.state) and not each.has_given_size for each in ledger.residents)
+    said = figures.read_doubt(ledger.secretary, ledger.crisis)["sizes"]
+    assert said == unknown, f"The overview has {said} households of unknown size, and the ledger {unknown}."
 
 
 def check_group(ledger: Ledger) -> None:

@@ -17,7 +17,7 @@ from boucle.foundation.personal_data.models import PendingErasure
 from tests import tiers
 from tests.html_forms import submit
 from tests.town import aftermath, checks, doors, figures, items, staff, states
-from tests.town.ledger import NO_NEWS, Ledger
+from tests.town.ledger import TO_CONFIRM, Ledger
 from tests.town.town_helpers import ALL_SEEDS, STEP
 
 pytestmark = [pytest.mark.essential, pytest.mark.usefixtures("gateway")]
@@ -30,7 +30,7 @@ def evacuate(ledger: Ledger) -> None:
     for resident in known:
         resident.is_careful = True
         resident.size = ledger.town.rng.randint(1, 5)
-        resident.state = NO_NEWS
+        resident.state = TO_CONFIRM
         doors.subscribe(ledger, resident)
     url = f"/room/{ledger.crisis.pk}/shelters/"
     submit(ledger.secretary, ledger.secretary.get(url), name="Gymnase", capacity=50, address=f"1 {ledger.streets[3]}")

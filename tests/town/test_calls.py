@@ -84,7 +84,7 @@ class Evening:
     def speak(self, home: Home, what: str) -> None:
         speaker = self.rng.choice([home, self.rng.choice(self.homes)])
         size = self.rng.choice([home.size, f"{home.size} personnes", ""])
-        resident_page = self.ledger.town.front.open(), f"/t/{self.ledger.commune.slug}/neighbours/ask/"
+        resident_page = self.ledger.town.front.open(), f"/t/{self.ledger.commune.slug}/evacuation/"
         visitor, url = self.rng.choice([resident_page, (self.ledger.secretary, self.url("call"))])
         self.ledger.town.note(f"{speaker.resident.name} says “{what}” of {home.resident.name} ({size}) at {url}.")
         who = {"caller": "own" if speaker is home else "other", "phone": speaker.resident.phone, "size": size}
@@ -114,8 +114,8 @@ class Evening:
         found = tally.count_cases(self.ledger.crisis)
         shown = sum((Counter({STATES[status]: heads}) for status, heads in found.people.items()), Counter())
         assert (shown, found.safe) == (true, true["safe"]), f"Boucle counts {shown}, and the ledger {true}."
-        minimums = {home.state for home in listed if not home.is_counted}
-        assert {STATES[each] for each in found.uncounted} == minimums, f"Only {minimums} should say “at least”."
+        unknown = sum(not home.is_counted for home in listed)
+        assert found.unknown_sizes == unknown, f"{unknown} households are of unknown size."
         for case in Case.objects.exclude(phones=""):
             owner = self.owners[case.pk].resident
             assert case.phones == owner.phone, f"{owner.name} has somebody else's number."
@@ -136,7 +136,9 @@ def test_the_counts_of_people_equal_the_ledgers(front, now, seed):
     play(front, seed)
 
 
-@pytest.mark.parametrize(("fault", "failure"), [({"size": 1}, "Boucle counts|at least"), ({"is_own": True}, "number")])
+@pytest.mark.parametrize(
+    ("fault", "failure"), [({"size": 1}, "Boucle counts|unknown size"), ({"is_own": True}, "number")]
+)
 def test_the_ledger_catches_a_guessed_count_and_a_caller_taken_for_the_victim(front, now, monkeypatch, fault, failure):
     monkeypatch.setattr("boucle.during.crisis.people.forms.news.Answers", lambda **answers: Answers(**answers | fault))
     with pytest.raises(AssertionError, match=failure):

@@ -7,6 +7,7 @@ from boucle.during.cases import queries
 from boucle.during.crisis.group import queries as group_queries
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.people import unaccounted
+from boucle.during.crisis.workspace import key_figures
 from boucle.foundation.core import clock
 from tests.town import agreement, checks, news, orders
 from tests.town.night import Night, build_night
@@ -100,6 +101,7 @@ def test_the_groups_total_counts_once_whom_two_rooms_look_for_and_its_check_can_
         orders.give(night, crisis, "evacuated")
         settle(night)
     agreement.check_figures_agree(night, group)
-    monkeypatch.setattr(group_queries, "list_commune_crises", lambda situation: [])
+    for module in (group_queries, key_figures):
+        monkeypatch.setattr(module, "list_commune_crises", lambda situation: [])
     with pytest.raises(AssertionError, match="The rooms look for"):
         agreement.check_figures_agree(night, group)

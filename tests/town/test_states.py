@@ -4,12 +4,14 @@ from functools import partial
 
 import pytest
 
-from boucle.during.cases import enums, tally
+from boucle.during.cases import enums
 from boucle.during.cases.actions import status
 from boucle.during.cases.models import Case
+from boucle.during.crisis.people import figures
 from boucle.foundation.core import clock
 from tests import tiers
 from tests.town import doors, items, staff, states
+from tests.town import figures as readers
 from tests.town.ledger import Ledger
 from tests.town.town_helpers import ALL_SEEDS, STEP
 
@@ -75,8 +77,8 @@ def _ask_again(case_ids):
 
 
 FAULTS = {
-    "those who have left are without news": lambda patch: patch.setitem(enums.STATES, "left", enums.CaseState.NO_NEWS),
-    "an unknown size is taken for one": lambda patch: patch.setattr(tally.Tally, "is_at_least", lambda *_: False),
+    "those who have left are to confirm": lambda patch: patch.setitem(enums.STATES, "left", enums.CaseState.TO_CONFIRM),
+    "an unknown size is taken for one": lambda patch: patch.setitem(figures.DOUBT_LABELS, "unknown_size", ""),
     "the return loses the evacuees": lambda patch: patch.setattr(status, "record_return", _ask_again),
 }
 
@@ -99,3 +101,11 @@ def test_the_ledger_catches_a_planted_fault(front, now, monkeypatch, fault):
 
 def _end_order(ledger: Ledger, _resident) -> None:
     states.end(ledger, ledger.orders[0])
+
+
+def test_a_groups_handover_gives_the_figures_of_its_overview(front, now):
+    ledger = build(front, 0)
+    states.declare(ledger, ledger.residents[0], "missing")
+    group = ledger.town.group
+    for read in (readers.read_overview, readers.read_handover, readers.read_handover_pdf):
+        assert read(ledger.town.secretaries[group], ledger.town.crises[group]) == ledger.count_states() != {}

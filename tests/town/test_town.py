@@ -105,7 +105,7 @@ def test_the_fifth_check_fails_if_one_kind_of_item_is_not_written(town, monkeypa
     staff.start_crisis(town, household.commune)
     items.check_stored()
     watchers = registry.get_watchers().items()
-    others = {name: [each for each in kinds if each[0].name != kind] for name, kinds in watchers}
+    others = {name: [each for each in kinds if each[0].name not in (kind, "case_note")] for name, kinds in watchers}
     monkeypatch.setattr(registry, "get_watchers", lambda: others)
     WRITES[kind](town, household)
     with pytest.raises(AssertionError, match="does not find"):

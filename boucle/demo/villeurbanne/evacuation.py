@@ -52,6 +52,17 @@ def seed_evacuation(room: Room, mayor: User) -> None:
     reports.record_counts(site=site, expected=size, counts=counts, user=mayor, seen_at=site.status_at)
     for case in cases.filter(status=CaseStatus.TRANSPORT):
         calls.claim(case=case, user=mayor)
+    _seed_possible_danger(room, *content["worried"])
+
+
+def _seed_possible_danger(room: Room, name: str, address: str, size: int, words: str) -> None:
+    """Add a household whose words alarm the detector. They await a member, and it is not to rescue."""
+    new_cases.add_case(
+        situation=room.situation,
+        draft=new_cases.CaseDraft(kind=CaseKind.HOUSEHOLD, name=name, size=size, address=address),
+        report=reports.Report(source=StatusSource.SELF, status=CaseStatus.WARNED, note=words),
+        form_key=ids.uuid7(),
+    )
 
 
 def _issue_decree(zone: Zone | None, mayor: User) -> None:

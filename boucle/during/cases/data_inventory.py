@@ -23,7 +23,7 @@ PEOPLE = Activity(
     periods={"names": rules.NAME_RETENTION, "open": rules.UNRESOLVED_RETENTION},
     has_health_data=True,
 )
-IS_FOLLOWED = Q(situation__closed_at=None) & ~Q(key__contains=":purged:")
+IS_FOLLOWED = Q(situation__closed_at=None) & Q(is_erased=False)
 IN_DANGER = Hold(lambda: Q(status__in=engine.EMERGENCIES, continued_as=None))
 
 declare(
@@ -35,7 +35,7 @@ declare(
         "territory",
         holds=[IN_DANGER],
     ),
-    Table("cases.StatusUpdate", "place note", "place note", "case__territory"),
+    Table("cases.StatusUpdate", "place note callback", "place note", "case__territory"),
     Role(
         "listed",
         _("List of people to account for"),

@@ -3,7 +3,28 @@
 from django.db import models
 from django.utils.translation import pgettext_lazy
 
-MESSAGE, REQUEST = "message", "request"  # the origins of the rows that stand for one
+
+class CaseOrigin(models.TextChoices):
+    """What put a row on the list."""
+
+    REGISTER = "register"  # of vulnerable people
+    SUBSCRIBER = "subscriber"
+    SITE = "site"
+    ADDRESS = "address"
+    SHELTER = "shelter"  # one that is itself to evacuate
+    STAY = "stay"
+    SELF = "self"  # the residents' form
+    STAFF = "staff"
+    MESSAGE = "message"
+    SMS = "sms"
+    REQUEST = "request"
+    SPLIT = "split"
+    FILE = "file"  # a victim's
+    VICTIM = "victim"  # a household that an order found through its file
+
+
+MESSAGES = (CaseOrigin.MESSAGE, CaseOrigin.SMS)
+MENTIONS = (*MESSAGES, CaseOrigin.REQUEST)  # the rows that stand for a message or a request
 
 
 class CaseKind(models.TextChoices):
@@ -35,7 +56,7 @@ class CaseState(models.TextChoices):
 
     RESCUE = "rescue", pgettext_lazy("state", "To rescue")
     TRANSPORT = "transport", pgettext_lazy("state", "To transport")
-    NO_NEWS = "no_news", pgettext_lazy("state", "No news")
+    TO_CONFIRM = "no_news", pgettext_lazy("state", "To confirm")  # released URLs and reports have this value
     STAYS = "stays", pgettext_lazy("state", "Stays")
     CASUALTY = "casualty", pgettext_lazy("state", "Casualty")
     SAFE = "safe", pgettext_lazy("state", "Safe")
@@ -45,8 +66,8 @@ STATES: dict[str, CaseState] = {
     CaseStatus.HELP: CaseState.RESCUE,
     CaseStatus.MISSING: CaseState.RESCUE,
     CaseStatus.TRANSPORT: CaseState.TRANSPORT,
-    CaseStatus.TO_WARN: CaseState.NO_NEWS,
-    CaseStatus.WARNED: CaseState.NO_NEWS,
+    CaseStatus.TO_WARN: CaseState.TO_CONFIRM,
+    CaseStatus.WARNED: CaseState.TO_CONFIRM,
     CaseStatus.REFUSES: CaseState.STAYS,
     CaseStatus.DECEASED: CaseState.CASUALTY,
     CaseStatus.HOSPITAL: CaseState.CASUALTY,
@@ -54,7 +75,7 @@ STATES: dict[str, CaseState] = {
     CaseStatus.ARRIVED: CaseState.SAFE,
     CaseStatus.WELL: CaseState.SAFE,
 }
-UNSETTLED = (CaseState.RESCUE, CaseState.TRANSPORT, CaseState.NO_NEWS, CaseState.STAYS)
+UNSETTLED = (CaseState.RESCUE, CaseState.TRANSPORT, CaseState.TO_CONFIRM, CaseState.STAYS)
 
 
 class StatusSource(models.TextChoices):

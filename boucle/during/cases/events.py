@@ -8,7 +8,7 @@ from django.dispatch import Signal
 list_changing = Signal()  # situation: sent before cases are added or linked, so that its room is locked first
 list_changed = Signal()  # situation_ids
 returning_home = Signal()  # case, user: sent before the news is saved
-reported = Signal()  # case, former_status, report, is_alarming
+reported = Signal()  # case, former_status, report
 linked = Signal()  # case: another row has just joined it
 linking = Signal()  # kept, merged, is_part: sent while the two cases are still apart
 erasing = Signal()  # case_ids: sent while they still have their words

@@ -4,11 +4,13 @@ from typing import Any
 
 from django.conf import settings
 from django.db import models
+from django.utils.translation import gettext_lazy as _
 
 from boucle.during.cases.enums import (
     LIFTED,
     STATES,
     CaseKind,
+    CaseOrigin,
     CaseState,
     CaseStatus,
     Instruction,
@@ -27,10 +29,16 @@ COMPUTED = (
 ).split()
 # What `tally` groups by, then what else it reads. With this index, it neither sorts nor loads rows.
 GROUPED = "kind status instruction is_displaced source is_at_least is_uncompared headcount evacuated counts".split()
-AGGREGATED = ("merged_into", "expires_at", "similar_to", "status_at", "zone", "is_unlocated")
+AGGREGATED = ("merged_into", "expires_at", "similar_to", "status_at", "zone", "is_unlocated", "site")
+MAX_KEY_LENGTH = 240
 DOOR_FIELDS = ("street", "number", "door")
-RARE_LINKS = ("contact", "similar_to", "merged_into", "split_from", "continued_as", "taken_by")
+RARE_LINKS = ("contact", "similar_to", "merged_into", "split_from", "continued_as", "taken_by", "site")
 RARE: dict[str, Any] = {"null": True, "blank": True, "db_index": False}  # see the partial indexes
+
+
+def identify(origin: CaseOrigin, reference: object) -> dict[str, Any]:
+    """Return the `origin` and the `key` of a record's row. The key lists each record once, and is never parsed."""
+    return {"origin": origin.value, "key": f"{origin}:{reference}"[:MAX_KEY_LENGTH]}
 
 
 class Case(Addressed):
@@ -44,7 +52,10 @@ class Case(Addressed):
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+", db_index=False)
     # The crisis whose room is in charge. It passes to another crisis that lists the case when this one closes.
     situation = models.ForeignKey(Situation, models.CASCADE, related_name="held_cases", db_index=False)
-    key = models.CharField(max_length=240)  # its origin, such as "register:12", so that it is listed once
+    origin = models.CharField(max_length=10, choices=CaseOrigin.choices)
+    key = models.CharField(max_length=MAX_KEY_LENGTH)  # see `identify`
+    is_erased = models.BooleanField(default=False)
+    subscriber_id = models.BigIntegerField(null=True, blank=True)  # no foreign key: alerts belong to the room above
     kind = models.CharField(max_length=9, choices=CaseKind.choices)
     # In the register of vulnerable people.
     contact = models.ForeignKey(Contact, models.SET_NULL, related_name="cases", **RARE)
@@ -59,6 +70,8 @@ class Case(Addressed):
     size = models.PositiveIntegerField(default=1)  # 0 for an address, whose occupants are not known
     is_size_unknown = models.BooleanField(default=False)  # nobody said how many they are, so `size` is 1
     is_fragile = models.BooleanField(default=False)
+    is_lodging = models.BooleanField(default=False)  # a site where people live, such as a campsite or a care home
+    site = models.ForeignKey("self", models.SET_NULL, related_name="residents", **RARE)  # whose headcount includes it
     # The order that holds it. It is named, not imported, because orders are given by the crisis room above.
     zone = models.ForeignKey("watch.Zone", models.SET_NULL, null=True, blank=True, related_name="cases")
     instruction = models.CharField(max_length=6, choices=Instruction.choices, blank=True)
@@ -96,7 +109,14 @@ class Case(Addressed):
 
     class Meta:
         ordering = ["id"]
-        constraints = [models.UniqueConstraint(fields=["situation", "key", "territory"], name="case_once")]
+        constraints = [
+            models.UniqueConstraint(fields=["situation", "key", "territory"], name="case_once"),
+            models.CheckConstraint(
+                condition=~models.Q(origin=""),
+                name="case_has_origin",
+                violation_error_message=_("Say what put this entry on the list."),
+            ),
+        ]
         indexes = [
             models.Index(fields=["situation", *GROUPED, *AGGREGATED], name="case_tally"),
             models.Index(fields=["status"], name="case_status"),
@@ -142,14 +162,6 @@ class Case(Addressed):
         """The id of the row that stands for this one and for those linked to it."""
         return self.merged_into_id or self.pk
 
-    @property
-    def is_erased(self) -> bool:
-        return ":purged:" in self.key
-
-    @property
-    def origin(self) -> str:
-        return self.key.partition(":")[0]
-
 
 class Listing(models.Model):
     """A case's place on the list of one of the crises that share it. A case of a single crisis needs none."""
@@ -175,6 +187,9 @@ class StatusUpdate(models.Model):
     team = models.CharField(max_length=60, blank=True)
     place = models.CharField(max_length=200, blank=True)
     note = models.TextField(blank=True)
+    is_unread = models.BooleanField(default=False)  # the note awaits a member: a resident wrote it, or it is flagged
+    is_flagged = models.BooleanField(default=False)  # the danger detector fears for somebody in the note
+    callback = models.CharField(max_length=60, blank=True)  # the number of whoever spoke for them
     counts = models.JSONField(null=True, blank=True)
     is_unanswered = models.BooleanField(default=False)
     may_wait = models.BooleanField(default=False)  # a lift that was asked where nobody had to leave
@@ -184,3 +199,4 @@ class StatusUpdate(models.Model):
 
     class Meta:
         ordering = ["at", "id"]
+        indexes = [models.Index(fields=["case"], condition=models.Q(is_unread=True), name="update_unread")]

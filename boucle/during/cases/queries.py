@@ -15,6 +15,7 @@ from boucle.during.cases.enums import (
     MUST_BE_FOUND,
     STATES,
     CaseKind,
+    CaseOrigin,
     CaseState,
     CaseStatus,
     Instruction,
@@ -38,7 +39,7 @@ IN_EMERGENCY = Q(status__in=engine.EMERGENCIES)
 IS_ADDRESS = Q(kind=CaseKind.ADDRESS)
 IS_NAMED = Q(kind__in=(CaseKind.PERSON, CaseKind.HOUSEHOLD, CaseKind.SITE))  # not negated, so that it uses the index
 IS_UNLISTED = Q(kind=CaseKind.VICTIM)
-IS_REGISTERED = Q(kind=CaseKind.PERSON, key__startswith="register:")
+IS_REGISTERED = Q(kind=CaseKind.PERSON, origin=CaseOrigin.REGISTER)
 # A door that nobody need visit, and of which there is no news. Its row stays, for marks sent late.
 IS_RELEASED = IS_ADDRESS & Q(instruction=Instruction.RETURN, is_displaced=False, status__in=UNMARKED)
 # They had all left when a round asked for news again, or when their shelter was evacuated in its turn.
@@ -60,7 +61,7 @@ def match_state(*states: CaseState) -> Q:
 
 
 def match_in_doubt() -> Q:
-    """Match the cases that may be listed twice. The safe among them count as without news."""
+    """Match the cases that may be listed twice. The safe among them count as to confirm."""
     questions = Case.objects.filter(similar_to__isnull=False).order_by()
     return Q(similar_to__isnull=False) | Q(pk__in=questions.values("similar_to")) | Q(is_uncompared=True)
 
@@ -153,7 +154,7 @@ def _match_left_open(situation: Situation, condition: Q) -> Q:
     closed = _list_closed_crises(situation.territory_id) if situation.nature in PUBLIC_NATURES else ()
     if not closed:
         return Q(pk__in=[])
-    return condition & Q(situation__in=[pk for (pk,) in closed], continued_as=None) & ~Q(key__contains=":purged:")
+    return condition & Q(situation__in=[pk for (pk,) in closed], continued_as=None, is_erased=False)
 
 
 @fast_select.cache_sql
@@ -185,12 +186,12 @@ def select_people(situation: Situation) -> QuerySet[Case]:
     return with_current(Case.objects.filter(pk__in=counted, merged_into=None), situation).exclude(IS_RELEASED)
 
 
-def count_not_home(situation: Situation) -> tuple[int, bool]:
-    """Return how many people left and are not known to be home again, and whether that is only a minimum."""
+def count_not_home(situation: Situation) -> int:
+    """Return how many people left and are not known to be home again."""
     heads = Switch(When(IS_STILL_SOUGHT, then=F("evacuated")), default=F("headcount"))
     away = select_cases(situation).filter(IS_NOT_HOME)
-    counts = away.aggregate(people=Sum(heads, default=0), uncounted=Count("pk", filter=Q(is_at_least=True)))
-    return counts["people"], counts["uncounted"] > 0
+    away = away.exclude(site__in=away.filter(kind=CaseKind.SITE).values("pk"))
+    return int(away.aggregate(people=Sum(heads, default=0))["people"])
 
 
 def select_unplaced(situation: Situation) -> QuerySet[Case]:
@@ -345,6 +346,20 @@ def select_history(case: Case) -> QuerySet[StatusUpdate]:
     return StatusUpdate.objects.filter(match_group(case, "case__")).select_related("user").order_by("-at", "-id")
 
 
+def list_absent_names(case: Case) -> list[str]:
+    """Return the names that a household has besides those of its arrivals, if only some of it is in a shelter."""
+    if case.kind == CaseKind.SITE or not case.counts:
+        return []
+    rows = list(Case.objects.filter(match_group(case)).exclude(name="").values_list("origin", "name"))
+    arrived = [name for origin, name in rows if origin == CaseOrigin.STAY]
+    absent = (name for _origin, name in rows if not any(person_names.may_be_same(name, each) for each in arrived))
+    return list({person_names.build_name_key(name): name for name in absent}.values()) if arrived else []
+
+
+def select_unread_notes(case: Case) -> QuerySet[StatusUpdate]:
+    return StatusUpdate.objects.filter(match_group(case, "case__"), is_unread=True)
+
+
 def select_roots(rows: QuerySet[Case]) -> QuerySet[Case]:
     """Select the cases of which these rows are part."""
     return Case.objects.filter(pk__in=rows.order_by().values_list(Coalesce("continued_as", "merged_into", "id")))
@@ -376,7 +391,7 @@ def list_known_numbers(situation: Situation) -> set[str]:
 def list_with_phone(situation: Situation, numbers: list[str]) -> list[Case]:
     """Return the people who have one of these numbers, in this crisis or an overlapping one. Sites are left out."""
     people = select_current(situation).filter(kind__in=(CaseKind.PERSON, CaseKind.HOUSEHOLD), merged_into=None)
-    people = people.exclude(key__startswith="message:sms:", similar_to__isnull=False)  # it waits to be one of them
+    people = people.exclude(origin=CaseOrigin.SMS, similar_to__isnull=False)  # it waits to be one of them
     found = {case.pk: case for number in numbers for case in people.filter(phones__contains=number)}
     return [case for case in found.values() if not set(numbers).isdisjoint(case.phones.splitlines())]
 

@@ -5,6 +5,7 @@ from collections.abc import Callable, Collection, Mapping
 from django.db.models import Q
 
 from boucle.during.cases.engine.standing import Lodging
+from boucle.during.cases.models import Case
 from boucle.foundation.situations.models import Situation
 
 # Each matches the cases that outlive their crisis, because a shelter or a recovery continues them.
@@ -17,3 +18,5 @@ OCCUPIED_HOMES: list[Callable[[Situation], Q]] = []
 STAY_FINDERS: list[Callable[[Collection[int]], Mapping[int, Lodging | None]]] = []
 # By situation id, the hours for which good news of a person counts.
 ROUND_FINDERS: list[Callable[[Collection[int]], Mapping[int, int]]] = []
+# Of these cases, the ids of those whom an alert tells to leave, although no order does.
+LEAVING_FINDERS: list[Callable[[Collection[Case]], Collection[int]]] = []

@@ -10,8 +10,17 @@ from django.db.models import Count, Exists, F, Min, OuterRef, Q, QuerySet, Sum
 from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
-from boucle.during.cases.engine import doubts
-from boucle.during.cases.enums import STATES, UNSETTLED, CaseKind, CaseState, CaseStatus, StatusSource
+from boucle.during.cases.engine import doubts, overlaps
+from boucle.during.cases.enums import (
+    STATES,
+    UNSETTLED,
+    CaseKind,
+    CaseOrigin,
+    CaseState,
+    CaseStatus,
+    Instruction,
+    StatusSource,
+)
 from boucle.during.cases.models import GROUPED, Case, Listing, StatusUpdate
 from boucle.during.cases.queries import (
     IS_ADDRESS,
@@ -31,7 +40,8 @@ from boucle.during.cases.queries import (
 from boucle.foundation.situations.models import Situation
 
 DOOR_COLUMNS = ("status", "instruction", "is_displaced")
-DOUBT_COLUMNS = "pk territory_id similar_to_id kind current headcount counts evacuated".split()
+HEAD_COLUMNS = ("current", "headcount", "counts", "evacuated")
+DOUBT_COLUMNS = ("pk", "territory_id", "similar_to_id", "site_id", "kind", *HEAD_COLUMNS)
 IS_EXPIRED = ~Q(current=F("status"))
 
 
@@ -40,18 +50,20 @@ class Tally:
     """People are counted by head. A door's occupants are unknown: it counts as one only if its status is grave."""
 
     people: Counter[str] = field(default_factory=Counter)  # by status
-    rows: Counter[str] = field(default_factory=Counter)  # by state; also "named", "return", "displaced" and "similar"
+    rows: Counter[str] = field(default_factory=Counter)  # by state, and by what `_add_group` and `_add_doors` name
     addresses: int = 0
     open_addresses: int = 0
     evacuated: int = 0
     self_declared: int = 0  # among the safe people
-    in_doubt: int = 0  # said to be safe, but perhaps counted already: they count as without news
+    in_doubt: int = 0  # said to be safe, but perhaps counted already: they count as to confirm
     oldest_at: datetime | None = None  # of the good news that still counts, apart from shelters' registers
     uncompared: int = 0  # rows that wait for the worker
     unsure: int = 0  # addresses to check: an order may hold them, and their people are in no other figure
-    uncounted: set[str] = field(default_factory=set)  # the statuses that have a household of unknown size
+    perhaps_outside: int = 0  # people who stay or were warned, and are safe if no order turns out to hold them
+    unknown_sizes: int = 0  # households and doors that count as one person, and may have more
     shared: int = 0  # people whom another open crisis counts too
-    uncompared_people: Counter[str] = field(default_factory=Counter)  # by status
+    uncompared_people: int = 0
+    perhaps_campers: int = 0  # arrivals who gave no home, and may be among those who left a site
     lookalikes: list[list[doubts.Entry]] = field(default_factory=list, compare=False)  # whose question waits
 
     @property
@@ -59,7 +71,7 @@ class Tally:
         """The six figures, which add up to `total`."""
         counts = {state: self.count(*_list_statuses(state)) for state in CaseState}
         counts[CaseState.SAFE] -= self.in_doubt
-        counts[CaseState.NO_NEWS] += self.in_doubt
+        counts[CaseState.TO_CONFIRM] += self.in_doubt
         return counts
 
     @property
@@ -81,32 +93,14 @@ class Tally:
     @property
     def repeated(self) -> int:
         """How many people of the total may be counted twice."""
-        return self.count_repeated(*STATES)
-
-    def count_state_repeated(self, state: CaseState) -> int:
-        """The safe are never counted twice: those in doubt have gone to "no news"."""
-        if state == CaseState.SAFE:
-            return 0
-        moved = self.in_doubt if state == CaseState.NO_NEWS else 0
-        own = self.count_repeated(*_list_statuses(state))
-        return min(own + moved, max(self.repeated, moved)) if own else moved
-
-    def count_repeated(self, *statuses: str) -> int:
-        uncompared = sum(self.uncompared_people[status] for status in statuses)
-        return uncompared + sum(doubts.count_repeated(group, statuses) for group in self.lookalikes)
-
-    def is_state_at_least(self, state: CaseState) -> bool:
-        return self.states[state] > 0 and self.is_at_least(*_list_statuses(state))
-
-    def is_at_least(self, *statuses: str) -> bool:
-        return not self.uncounted.isdisjoint(statuses)
+        return self.uncompared_people + self.perhaps_campers + sum(map(doubts.count_repeated, self.lookalikes))
 
     def count(self, *statuses: str) -> int:
         return sum(self.people[status] for status in statuses)
 
 
 def count_cases(situation: Situation, *conditions: Q) -> Tally:
-    """Count a crisis's list in three statements, and more if it has possible duplicates or shares cases."""
+    """Count a crisis's list in three statements, and more if entries overlap or may, or if it shares cases."""
     # Rows that it holds and rows that it shares are counted apart, because an index cannot group an OR.
     lists = [Case.objects.filter(*conditions, situation=situation)]
     is_evacuated = Q()
@@ -119,6 +113,9 @@ def count_cases(situation: Situation, *conditions: Q) -> Tally:
         _add_doors(tally, *row)
     for group in _unite([_group_people(with_current(each, situation), is_evacuated) for each in lists]):
         _add_group(tally, group)
+    _remove_overlaps(tally, select_all(situation).filter(*conditions))
+    if tally.rows["sites"] and tally.count(CaseStatus.ARRIVED):
+        tally.perhaps_campers = _count_possible_campers(select_all(situation).filter(*conditions))
     if tally.rows["similar"]:
         _take_lower_reading(tally, _list_doubtful(select_all(situation).filter(*conditions)))
     return tally
@@ -149,6 +146,9 @@ def count_by_commune(crisis_ids: Collection[int], at: datetime) -> tuple[Tally, 
     for group in _group_people(held, Q(), "territory"):
         _add_group(total, group)
         _add_group(by_commune[group["territory"]], group)
+    _remove_overlaps(total, held)
+    for commune_id, tally in by_commune.items():
+        _remove_overlaps(tally, held.filter(territory=commune_id))
     doubtful = _list_doubtful(held) if total.rows["similar"] else []
     _take_lower_reading(total, doubtful)
     for commune_id in {case.territory_id for case in doubtful}:
@@ -197,7 +197,8 @@ def _add_doors(tally: Tally, status: str, instruction: str, is_displaced: bool, 
     if status in engine.GRAVITY:
         tally.rows[STATES[status]] += count
         tally.people[status] += count
-        tally.uncounted.add(status)
+        tally.unknown_sizes += count
+        tally.rows["doors"] += count
 
 
 def _group_people(rows: QuerySet[Case], is_evacuated: Q, *keys: str) -> QuerySet[Any, Any]:
@@ -208,6 +209,8 @@ def _group_people(rows: QuerySet[Case], is_evacuated: Q, *keys: str) -> QuerySet
         expired=Count("pk", filter=IS_EXPIRED),
         not_home=Count("pk", filter=IS_NOT_HOME & ~IS_UNSURE),
         similar=Count("similar_to"),
+        residents=Count("site"),
+        unlocated=Count("pk", filter=Q(is_unlocated=True, instruction=Instruction.LEAVE)),
         gone=Sum("evacuated", filter=is_evacuated, default=0),
         oldest_at=Min("status_at", filter=~IS_EXPIRED),
     )
@@ -219,10 +222,14 @@ def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
     tally.unsure += group["unsure"]
     tally.rows["named"] += rows
     tally.rows["similar"] += group["similar"]
+    tally.rows["residents"] += group["residents"]
+    tally.rows["sites"] += rows * (group["kind"] == CaseKind.SITE)
     tally.rows["displaced"] += rows * group["is_displaced"]
     tally.rows["return"] += group["not_home"]
     tally.uncompared += rows * group["is_uncompared"]
     tally.evacuated += group["gone"]
+    if group["status"] in (CaseStatus.WARNED, CaseStatus.REFUSES):
+        tally.perhaps_outside += group["unlocated"] * group["headcount"]
     _add_age(tally, group)
     _add_heads(tally, group, CaseStatus.TO_WARN, group["expired"])
     _add_heads(tally, group, group["status"], rows - group["expired"])
@@ -244,15 +251,61 @@ def _add_heads(tally: Tally, group: Mapping[str, Any], status: str, rows: int) -
     if not rows:
         return
     tally.rows[STATES[status]] += rows
-    if group["is_at_least"]:
-        tally.uncounted.add(status)
+    tally.unknown_sizes += rows * group["is_at_least"]
     for share, heads in _split_by_status(group["headcount"], status, group["counts"]).items():
         people = heads * rows
         tally.people[share] += people
-        tally.uncompared_people[share] += people * group["is_uncompared"]
+        tally.uncompared_people += people * group["is_uncompared"]
         if share in engine.SAFE:
             tally.in_doubt += people * group["is_uncompared"]
             tally.self_declared += people * (group["source"] in engine.SELF_DECLARED and not group["counts"])
+
+
+def _remove_overlaps(tally: Tally, rows: QuerySet[Case]) -> None:
+    """Count once the people whom both a site and its residents stand for, or both a door and its households."""
+    named = rows.filter(IS_NAMED, ~IS_UNSURE, merged_into=None).order_by()
+    if tally.rows["residents"]:
+        _remove_residents(tally, named)
+    if tally.rows["doors"] and tally.rows["named"]:
+        _remove_doors(tally, named, rows.filter(IS_ADDRESS, ~IS_RELEASED, status__in=engine.GRAVITY))
+
+
+def _remove_residents(tally: Tally, named: QuerySet[Case]) -> None:
+    residents = defaultdict(list)
+    for row in named.filter(site__isnull=False).values_list("site_id", *HEAD_COLUMNS, named=True):
+        residents[row.site_id].append(row)
+    lines = Case.objects.filter(merged_into__in=list(residents), stays__is_superseded=False, stays__left_at=None)
+    checked_in = dict(lines.order_by().values_list("merged_into").annotate(Sum("size")))
+    for site in named.filter(pk__in=list(residents)).values_list("pk", *HEAD_COLUMNS, named=True):
+        own = checked_in.get(site.pk, 0)
+        tally.people -= overlaps.find_within_site(_sum_shares([site]), _sum_shares(residents[site.pk]), own)
+        gone = sum(row.evacuated for row in residents[site.pk])
+        tally.evacuated -= max(0, min(gone, site.evacuated - own, tally.evacuated))
+
+
+def _count_possible_campers(rows: QuerySet[Case]) -> int:
+    """Count the arrivals of unknown home, up to the number of people who left a site and were not seen to arrive."""
+    named = rows.filter(IS_NAMED, merged_into=None).order_by()
+    sites = named.filter(kind=CaseKind.SITE, is_lodging=True).values_list(*HEAD_COLUMNS, named=True)
+    if not (unseen := _sum_shares(list(sites))[CaseStatus.LEFT]):
+        return 0
+    arrivals = named.filter(origin=CaseOrigin.STAY, address="", site=None, similar_to=None)
+    return min(unseen, int(arrivals.aggregate(heads=Sum("headcount", default=0))["heads"]))
+
+
+def _remove_doors(tally: Tally, named: QuerySet[Case], doors: QuerySet[Case]) -> None:
+    marks = dict(doors.filter(origin=CaseOrigin.ADDRESS).exclude(door="").values_list("door", "status"))
+    households = defaultdict(list)
+    for row in named.filter(door__in=list(marks)).values_list("door", *HEAD_COLUMNS, named=True):
+        households[row.door].append(row)
+    for door, rows in households.items():
+        if status := overlaps.find_behind_door(marks[door], _sum_shares(rows)):
+            tally.people -= Counter([status])
+            tally.unknown_sizes -= 1
+
+
+def _sum_shares(rows: list[Any]) -> Counter[str]:
+    return sum((_split_by_status(row.headcount, row.current, row.counts) for row in rows), Counter())
 
 
 def _match_evacuated_by(situation: Situation) -> Q:
@@ -272,18 +325,20 @@ def _list_doubtful(rows: QuerySet[Case]) -> list[Any]:
 
 def _take_lower_reading(tally: Tally, doubtful: list[Any]) -> None:
     """Until somebody answers, count possible duplicates as the same people wherever that gives the lower figure."""
-    entries = list(map(_describe_doubt, doubtful))
+    within = {frozenset((case.pk, case.site_id)) for case in doubtful if case.site_id}
+    entries = [_describe_doubt(case, frozenset((case.pk, case.similar_to_id)) in within) for case in doubtful]
     tally.lookalikes = doubts.group_lookalikes(entries)
     tally.in_doubt += doubts.count_doubtfully_safe(entries)
     tally.evacuated -= min(tally.evacuated, doubts.count_evacuated_twice(entries))
 
 
-def _describe_doubt(case: Any) -> doubts.Entry:
+def _describe_doubt(case: Any, is_counted_once: bool) -> doubts.Entry:
+    """Describe a case for `doubts`. A resident who looks like their own site is counted once, whatever the answer."""
+    similar_id = None if is_counted_once else case.similar_to_id
     safe = split_by_state(case)[CaseState.SAFE]
     is_site = case.kind == CaseKind.SITE
     is_grave = case.current in engine.GRAVITY
-    people = _split_by_status(case.headcount, case.current, case.counts)
-    return doubts.Entry(case.pk, case.similar_to_id, is_site, is_grave, safe, case.evacuated, people)
+    return doubts.Entry(case.pk, similar_id, is_site, is_grave, safe, case.evacuated, case.headcount)
 
 
 def count_registered(situation: Situation) -> tuple[int, int, datetime | None]:

@@ -18,6 +18,7 @@ class CrisisConfig(AppConfig):
         from boucle.before.plans.events import inject_played
         from boucle.before.town.registry import USE_FINDERS
         from boucle.during.crisis.log import receivers
+        from boucle.during.crisis.people.actions import sms_news
         from boucle.during.crisis.signals import injects
         from boucle.during.crisis.signals.actions import sms
         from boucle.during.crisis.teams import uses
@@ -35,7 +36,7 @@ class CrisisConfig(AppConfig):
         inject_played.connect(injects.ingest_inject)
         events.danger_reported.connect(receivers.log_danger)
         events.everybody_called.connect(evidence.add_calls_evidence)
-        unsolicited_received.connect(sms.ingest_sms)
+        unsolicited_received.connect(sms_news.receive_sms)
         screening.connect(sms.may_be_emergency)
         action_recorded.connect(receivers.log_action)
         _connect_tasks()
@@ -84,7 +85,6 @@ def _connect_subjects() -> None:
     addresses_upgraded.connect(address_base.store_street_keys)
     addresses_read.connect(address_base.follow_cases, sender=Case)
     events.denial_reopened.connect(verification.suspend_denial)
-    events.emergencies_received.connect(verification.reopen_denials_of_messages)
     events.shelter_placed.connect(roll.place_shelter)
     events.shelter_changed.connect(outdated.review_after_shelter_change)
     events.shelter_closed.connect(stays.close_shelter)
@@ -93,7 +93,6 @@ def _connect_subjects() -> None:
     events.order_ended.connect(occupants.confine_shelters)
     events.order_ended.connect(publication.cancel_alerts_of_order)
     events.alert_approved.connect(approval.apply_proposal)
-    events.alert_approved.connect(dispatch.start_dispatch)
     events.alert_text_changed.connect(dispatch.rewrite_unsent)
     events.alert_calls_added.connect(calls.add_alert_calls)
     events.alert_calls_dropped.connect(calls.drop_alert_calls)
@@ -141,6 +140,7 @@ def _connect_cases() -> None:
 
     registry.STILL_FOLLOWED.append(stays.match_sheltered)
     registry.STAY_FINDERS.append(stays.find_stays)
+    registry.LEAVING_FINDERS.append(room.find_told_to_leave)
     registry.ROUND_FINDERS.append(room.find_round_hours)
     events.list_changing.connect(room.lock_list)
     events.list_changed.connect(room.refresh_pages)
@@ -151,19 +151,18 @@ def _connect_cases() -> None:
 def _connect_mentions() -> None:
     from boucle.during.cases import events as cases_events
     from boucle.during.crisis import events
-    from boucle.during.crisis.people.actions import help_requests, mentions
+    from boucle.during.crisis.people.actions import help_requests, mentions, sms_news
     from boucle.during.crisis.people.views import teams
     from boucle.during.crisis.signals.actions import outcomes
     from boucle.during.mutual_aid.events import need_described, need_erasing
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
     from boucle.foundation.tasks.events import finish_posted
 
-    events.sms_received.connect(mentions.list_sms)
     events.signal_moved.connect(mentions.follow_address)
     events.messages_erased.connect(mentions.forget_erased)
-    need_described.connect(help_requests.list_request)
+    need_described.connect(help_requests.add_request)
     need_erasing.connect(mentions.forget_request)
-    cases_events.linked.connect(mentions.apply_sms_answer)
+    cases_events.linked.connect(sms_news.apply_waiting_answers)
     cases_events.linked.connect(outcomes.end_lift)
     cases_events.reported.connect(outcomes.follow_report)
     finish_posted.connect(teams.save_task_news)
@@ -183,7 +182,7 @@ def _connect_stays() -> None:
 
     events.places_lent.connect(opening.open_lent_places)
     events.places_returned.connect(opening.close_lent_places)
-    events.case_picked.connect(identity.apply_pick)
+    events.case_picked.connect(identity.identify_arrivals)
     cases_events.linking.connect(identity.merge_stays)
     cases_events.separated.connect(identity.restore_stays)
     post_save.connect(stays.pass_occupants_to_new_room, sender=Room)
@@ -194,7 +193,7 @@ def _register_forms() -> None:
     from boucle.during.crisis.people.views import resident_news, staff_news
     from boucle.during.mutual_aid import registry
 
-    registry.RESIDENT_FORMS.append(resident_news.replace_request_form)
+    registry.RESIDENT_FORMS.append(resident_news.accept_queued_form)
     registry.STAFF_FORMS.append(staff_news.replace_request_form)
 
 

@@ -102,7 +102,7 @@ declare(
 )
 declare(
     MESSAGES,
-    Table("watch.Message", "author address place address_parts photo lat lon", "text place", ROOM, holds=[URGENT]),
+    Table("watch.Message", "author address place address_parts photo lat lon name", "text place", ROOM, holds=[URGENT]),
     Table("watch.Reply", text="text", territory=f"message__{ROOM}"),
     Table("watch.Observation", "photo"),
     build_author_role(

@@ -5,8 +5,6 @@ Each is sent inside the sender's transaction, with the arguments named beside it
 
 from django.dispatch import Signal
 
-emergencies_received = Signal()  # room, messages
-sms_received = Signal()  # message, number
 signal_moved = Signal()  # moved: the signal whose address was corrected; former: its old address
 messages_erased = Signal()  # case_ids: the rows that they referred to
 others_concerned = Signal()  # item, place: it may be for any room in the place or, without one, on the site
@@ -18,7 +16,7 @@ shelter_placed = Signal()  # shelter, user: it has opened or moved
 shelter_changed = Signal()  # shelter
 shelter_closed = Signal()  # shelter, user
 stays_changed = Signal()  # situation, stays, user
-case_picked = Signal()  # household, user, pick: once the new stay has its own case
+case_picked = Signal()  # households, user, pick: once the new stays have their own cases
 
 crises_merging = Signal()  # duplicate, into. A receiver may raise NotAllowedError
 

@@ -73,6 +73,7 @@ patterns = [  # staff routes
     path("shelter/<int:pk>/<str:key>/offers/", picker.offer_cases_by_link, name="shelter_offers"),
     path("room/<int:number>/people/next-call/", calls.next_call, name="next_call"),
     path("room/<int:number>/people/unaccounted/", unaccounted.unaccounted_list, name="unaccounted"),
+    path("room/<int:number>/people/<int:pk>/note/", case.answer_note, name="party_note"),
     path("room/<int:number>/people/round/", calls.start_round, name="round"),
     path("room/<int:number>/people/accesses/", people.access_log, name="people_accesses"),
     path("room/<int:number>/people/<int:pk>/", case.case_detail, name="party"),

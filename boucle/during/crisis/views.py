@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cached_property, wraps
+from http import HTTPStatus
 from typing import Any, overload
 
 from django.contrib.auth.decorators import login_required
@@ -15,6 +16,7 @@ from django.utils.decorators import decorator_from_middleware
 from django.utils.functional import SimpleLazyObject
 from django.views.decorators.cache import never_cache
 
+from boucle.before.plans.activation.actions import activations
 from boucle.during.crisis import actions, queries, rules
 from boucle.during.crisis.models import Room, Seat
 from boucle.foundation.accounts import queries as accounts_queries
@@ -72,7 +74,11 @@ def room_view(*methods: Any) -> Any:
     def decorate(view: View) -> View:
         @wraps(view)
         def enter(request: HttpRequest, number: int, **parameters: Any) -> HttpResponseBase:
-            return view(request, get_room_context(request, number), **parameters)
+            ctx = get_room_context(request, number)
+            response = view(request, ctx, **parameters)
+            if request.method == "POST" and response.status_code == HTTPStatus.FOUND:  # and so saved something
+                activations.mark_present(situation_id=ctx.room.pk, user=ctx.user)
+            return response
 
         return staff_view(*methods)(enter)
 

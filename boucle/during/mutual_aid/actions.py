@@ -11,7 +11,7 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.during.cases.actions import reports
-from boucle.during.cases.enums import CaseStatus, StatusSource
+from boucle.during.cases.enums import StatusSource
 from boucle.during.mutual_aid import events
 from boucle.during.mutual_aid.enums import OPEN_STAGES, Outcome, Stage
 from boucle.during.mutual_aid.matching import identity
@@ -133,11 +133,12 @@ def _format_note_with_author(note: CircleNote) -> str:
 
 
 @transaction.atomic
-def flag_callee_as_urgent(*, callee: Callee, source: StatusSource = StatusSource.CALL) -> None:
-    """Mark a callee, or their case, as an emergency, and reopen their campaign if it had ended."""
+def flag_callee_as_urgent(*, callee: Callee) -> None:
+    """Mark a callee as an emergency, and reopen their campaign if it had ended. A case gets a note to read instead."""
     if callee.case:
         callee.attempts.update(is_reviewed=True)
-        reports.record(case=callee.case, report=reports.Report(source=source, status=CaseStatus.HELP))
+        report = reports.Report(source=StatusSource.CALL, details=callee.heard, is_flagged=True)
+        reports.record(case=callee.case, report=report)
         return
     campaign = callee.campaign
     Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")

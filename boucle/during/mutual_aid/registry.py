@@ -1,4 +1,4 @@
-"""The pages that a crisis shows in place of mutual aid's own forms. The crisis room registers them."""
+"""What a crisis answers at the URLs of mutual aid's own forms. The crisis room registers them."""
 
 from collections.abc import Callable
 

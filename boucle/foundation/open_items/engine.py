@@ -7,7 +7,6 @@ from boucle.foundation.open_items.enums import Part, Tab
 
 REPORTS = (Part.REPORT, Part.UNREAD_REPORT)
 ALARMS = (*REPORTS, Part.WIDER_REPORT, Part.REQUEST)
-STATUSES = (Part.STATUS, Part.ECHO)
 
 
 def elect(items: Sequence[Any]) -> None:
@@ -20,13 +19,13 @@ def elect(items: Sequence[Any]) -> None:
     distinct = [item for item in items if not item.is_repeat]
     lead = min(distinct, key=_build_lead_key)
     lead.is_lead = True
-    lead.list_rank = min(item.rank for item in items if not _is_mere_echo(item))
+    lead.list_rank = min(item.rank for item in items)
     lead.others = sum(not item.is_lead for item in distinct)
 
 
 def _is_repeat(item: Any, items: Sequence[Any]) -> bool:
     alarms = [each for each in items if each.is_urgent and each.part in ALARMS]
-    if item.part in STATUSES:
+    if item.part == Part.STATUS:
         return bool(alarms)
     if item.part not in REPORTS or not item.is_urgent:
         return False
@@ -44,8 +43,3 @@ def _build_lead_key(item: Any) -> tuple[Any, ...]:
     if item.tab == Tab.WAITING:
         return 0, item.rank, item.late_from, item.key
     return 1, item.attend_at is None, item.attend_at or item.since, item.key
-
-
-def _is_mere_echo(item: Any) -> bool:
-    """A guess by the detector sets the status "to rescue", which must not make it a declared danger."""
-    return bool(item.is_repeat and item.part == Part.ECHO)

@@ -26,7 +26,6 @@ class Part(IntEnum):
 
     OTHER = 0
     STATUS = 1  # how the household is
-    ECHO = 2  # a status that only repeats a message or a request
     REPORT = 3
     UNREAD_REPORT = 4
     WIDER_REPORT = 5  # it is also about somebody else

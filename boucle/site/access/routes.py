@@ -188,7 +188,7 @@ ON_LAPTOP = {
         "door door_streets doors end_notice end_order escalated evacuate_now field_staff follow follow_line give_order "
         "handover "
         "hosted_shelter hosted_shelter_offers hosted_shelter_settings import_entries join join_team line log map "
-        "next_call offers party party_claim party_correct party_link party_outside party_place "
+        "next_call offers party party_claim party_correct party_link party_note party_outside party_place "
         "party_request party_same "
         "party_split party_team party_unlink pass_on people readers redact_line release_signal report_signal "
         "resources restore_report retract_decision revise_report role round rule_out_danger send_report shelter "

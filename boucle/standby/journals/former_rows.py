@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from boucle.during.cases.migrations import _former_facts as former_facts
 from boucle.during.crisis.models import NeighbourSite
 from boucle.during.crisis.models.street_lists import StreetList
 from boucle.foundation.core import stored_labels
@@ -30,9 +31,9 @@ ADDED_COLUMNS: dict[str, dict[str, Any]] = {
     | dict.fromkeys(("distinct_ids", "split_from_id", "continued_as_id", "visit_at")),
     "watch.StatusUpdate": {"asks_visit": False, "is_displaced": None},
     "cases.Case": dict.fromkeys(("is_at_least", "is_size_unknown", "is_uncompared", "is_to_notify"), False)
-    | {"outside_of": None},
+    | {"outside_of": None, "is_lodging": False, "site_id": None},
     "situations.Situation": {"hazard": ""},
-    "cases.StatusUpdate": {"may_wait": False, "is_notified": None},
+    "cases.StatusUpdate": {"may_wait": False, "is_notified": None, "is_unread": False, "is_flagged": False},
     "recovery.File": {"counts_building": False, "sees_step": True, "undo": None},
     "watch.Zone": {"hazard": "", "shelter_id": None},
     "watch.PublicAlert": {"zone_id": None, "proposal": None},
@@ -40,11 +41,12 @@ ADDED_COLUMNS: dict[str, dict[str, Any]] = {
     "watch.DoorTeam": {"merged_into_id": None},
     "watch.Household": {"case_id": None, "replaced_by_id": None, "left_behind": None},
     "watch.AlertCall": {"case_id": None, "due_since": None},
-    "watch.Shelter": {"is_lent": False},
+    "watch.Shelter": {"is_lent": False, "confirmed_at": None},
+    "watch.Room": {"asks_news": False},
     "watch.ResourceRequest": {"variety": ""} | dict.fromkeys(("partner_id", "means_id", "refuge_id", "shelter_id")),
     "town.Refuge": {"is_offered": False},
     "watch.Signal": {"is_guessed": False},
-    "watch.Message": {"case_id": None, "read_at": None},
+    "watch.Message": {"case_id": None, "read_at": None, "is_guessed": False},
     "exchange.Need": {"case_id": None, "danger_declared_at": None, "is_compared": False, "is_own": None, "size": None},
     "exchange.Callee": {"case_id": None},
 }
@@ -61,7 +63,8 @@ def upgrade(label: str, row: dict[str, Any]) -> dict[str, Any]:
         sites = NeighbourSite.objects.filter(pk=row["neighbour_id"])
         kept["territory_id"] = sites.values_list("territory", flat=True).first()
     current = MOVED_MODELS.get(label, label)
-    return _list_address_columns(current) | ADDED_COLUMNS.get(current, {}) | ADDED_COLUMNS.get(label, {}) | kept
+    added = _list_address_columns(current) | ADDED_COLUMNS.get(current, {}) | ADDED_COLUMNS.get(label, {})
+    return added | kept | _read_former_facts(current, kept)
 
 
 def add_teams(stored: list[Any]) -> list[Any]:
@@ -75,6 +78,19 @@ def add_teams(stored: list[Any]) -> list[Any]:
         else:
             changes.append([label, old, new])
     return changes
+
+
+def _read_former_facts(label: str, row: dict[str, Any]) -> dict[str, Any]:
+    """Return the columns of what earlier releases kept in a key or in a sentence."""
+    if label == "cases.Case" and "origin" not in row:
+        return former_facts.read_key(row["key"])
+    if label == "cases.StatusUpdate" and "callback" not in row:
+        return {"callback": former_facts.read_callback(row["note"])}
+    if label == "watch.Message" and "name" not in row:
+        return former_facts.read_concerned(row["text"])
+    if label == "lifecycle.Contact" and row["name"] == former_facts.NO_NAME:
+        return {"name": ""}
+    return {}
 
 
 def _list_address_columns(label: str) -> dict[str, Any]:

@@ -138,6 +138,7 @@ POLICIES = {
     "exchange.SuspendedContact": SAME,
     "watch.Room": Policy(
         {"last_line": _greatest, "last_report": _greatest, "roles": _union, "opened_at": _least, "round_hours": _least}
+        | {"asks_news": _greatest}
     ),
     "watch.Seat": BOOKKEEPING,
     "watch.Escalation": BOOKKEEPING,
@@ -149,7 +150,8 @@ POLICIES = {
         | dict.fromkeys(("first_at", "unread_since", "attention_at", "is_guessed"), _least)
     ),
     "watch.Message": Policy(
-        {"is_unread": _greatest, "is_urgent": _greatest, "copies_id": keep_site, "case_id": _least, "read_at": _least},
+        {"is_unread": _greatest, "is_urgent": _greatest, "copies_id": keep_site, "case_id": _least, "read_at": _least}
+        | {"is_guessed": _least},
         is_duplicate_same=True,
     ),
     "watch.Reply": BOOKKEEPING,
@@ -157,7 +159,15 @@ POLICIES = {
     "watch.SituationReport": Policy({"sent_to": _greatest}, numbered_within="room", published_in="signed_at"),
     "watch.PublicAlert": Policy({"stretches": _join_stretches}, published_in="sent_at"),
     "watch.Decree": Policy(numbered_within="room"),
-    "watch.Shelter": Policy({"occupancy": keep_site, "peak": _greatest, "closed_at": _least, "fiche_id": keep_site}),
+    "watch.Shelter": Policy(
+        {
+            "occupancy": keep_site,
+            "peak": _greatest,
+            "closed_at": _least,
+            "fiche_id": keep_site,
+            "confirmed_at": _greatest,
+        }
+    ),
     "watch.Household": Policy({"left_at": _least, "needs_met_at": _least, "case_id": _least}, is_deletion_final=True),
     "watch.Commitment": Policy({"released_at": _least}),
     # "evacuated" comes before "ready". An order's area is then widened to that of its alerts, from both sides.
@@ -169,11 +179,12 @@ POLICIES = {
     "cases.Case": Policy(
         dict.fromkeys([*COMPUTED, "similar_to_id", "taken_by_id", "taken_until"], keep_site)
         | {"since": _greatest, "size": _greatest, "instruction": _prefer_leaving, "zone_id": _greatest}
-        | {"is_size_unknown": _least, "is_uncompared": _least}
-        | _site_wins("situation_id territory_id key merged_into_id distinct_ids lent")
+        | {"is_size_unknown": _least, "is_uncompared": _least, "is_erased": _greatest}
+        | _site_wins("situation_id territory_id key subscriber_id site_id merged_into_id distinct_ids lent")
         | _site_wins("street number door is_unlocated outside_of name name_key phones address"),
         is_duplicate_same=True,
     ),
+    "cases.StatusUpdate": Policy({"is_unread": _least, "is_flagged": _greatest}),
     "cases.Listing": Policy({"is_ordered": _greatest}, is_duplicate_same=True),
     "watch.Team": Policy({"streets": _union} | _site_wins("link_key merged_into_id")),
     "watch.AlertSubscriber": PERSONAL,

@@ -58,8 +58,11 @@ def test_everybody_in_a_shelter_is_shown_and_is_no_victim_until_assessed(crew, r
     town.check_in(crew, "Tardif")
     assert [households.follow_registers(), households.follow_registers()] == [1, 0]
     page = mayor.get(url("files"))
-    assert [each.title for each in page.context["files"]] == ["Famille Exemple", "Nizet", "Tardif"]
-    assert page.context["counts"].items() >= {"victims": 1, "unassessed": 2}.items()
+    assert [each.title for each in page.context["files"]] == ["Famille Exemple"]
+    assert page.context["counts"].items() >= {"victims": 1, "unassessed": 2, "rehouse": 1}.items()
+    to_check = mayor.get(url("files"), {"tab": "check"})
+    assert {"Nizet", "Tardif"} <= {each.title for each in to_check.context["files"]}
+    assert to_check.text.count("Peut-il rentrer chez lui") == 2
 
 
 def test_a_correction_is_the_cases_and_rehousing_checks_them_out(crew, recovery, mayor, client, url):

@@ -55,7 +55,7 @@ def test_a_sheltered_camper_is_named_on_the_campsites_file(crew, mayor):
     links.link(case=town.find(crew, "Camping"), other=town.check_in(crew, "De Vries", 4))
     recovery = start(crew)
     assert files.search(recovery.files.all(), "Vries").count() == 1
-    assert "De Vries (4)" in mayor.get(reverse("recovery:files", args=[recovery.pk])).text
+    assert "De Vries (4)" in mayor.get(reverse("recovery:files", args=[recovery.pk]), {"tab": "check"}).text
 
 
 def test_the_summary_says_when_it_may_count_a_household_twice(recovery):
@@ -79,7 +79,13 @@ def test_evacuees_who_may_live_outside_the_zone_make_no_minimum(crew):
 
 def test_a_door_that_only_the_survey_lists_is_not_in_the_debrief(crew):
     before = debrief_people.list_streets(crew.room)
-    door = {"key": "address:9", "kind": "address", "street": "Rue des Forges", "instruction": "return"}
+    door = {
+        "origin": "address",
+        "key": "address:9",
+        "kind": "address",
+        "street": "Rue des Forges",
+        "instruction": "return",
+    }
     crew.room.situation.held_cases.create(territory=crew.room.situation.territory, **door)
     assert before and debrief_people.list_streets(crew.room) == before
 

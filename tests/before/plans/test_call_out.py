@@ -15,7 +15,6 @@ from boucle.before.town.importing.row_parser import RowParser
 from boucle.before.town.records import on_call
 from boucle.during.crisis.actions import get_or_create_room
 from boucle.during.crisis.models import Message, Signal
-from boucle.during.crisis.workspace.actions import handover
 from boucle.foundation import files
 from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -27,7 +26,9 @@ from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
 from tests.before.plans.call_out_helpers import DEPUTY, HOLDER, SECOND_PHONE, THIRD, activate, create_scenario, work
 from tests.factories import accounts, contributions, open_items, plan_active, plan_entries, plans
+from tests.factories.lesson_pages import client_for
 from tests.foundation.sms.helpers import reply, send
+from tests.html_forms import submit
 
 pytestmark = pytest.mark.django_db
 PAST = "01/01/2020 - 02/01/2020"
@@ -364,7 +365,8 @@ def test_a_member_who_takes_a_role_is_not_to_be_phoned():
     activation = plan_active.activation(plan_active.scenario(plan), nature=Nature.REAL)
     with clock.freeze(clock.now() + timedelta(minutes=6)):
         assert str(mayor) in list_to_call(activation)
-        handover.take_role(room=get_or_create_room(activation.situation), user=mayor, role="Direction")
+        room = get_or_create_room(activation.situation)
+        submit(client_for(mayor), reverse("crisis:board", args=[room.pk]), role="Direction")
         assert str(mayor) not in list_to_call(activation)
 
 

@@ -73,7 +73,7 @@ def test_the_return_of_a_closed_crisis_is_no_longer_asked_in_the_next(crew, stor
 def test_rows_that_two_crises_made_from_one_record_become_one_case(crew, storm, mayor):
     evacuate(crew)
     own = find(crew, "Aimé")
-    fields = {name: getattr(own, name) for name in ("territory", "key", "kind", "name", "contact")}
+    fields = {name: getattr(own, name) for name in ("territory", "origin", "key", "kind", "name", "contact")}
     twin = Case.objects.create(situation=storm.room.situation, **fields)
     say(mayor, twin, "hospital")
     assert [crises.reconcile_crises() for _run in range(2)] == [1, 0]
@@ -120,8 +120,8 @@ def test_the_safe_count_takes_the_lower_reading_until_somebody_answers(crew, may
     stay = check_in(crew, "Camping des Pins", 96)
     assert (tally(crew).safe, tally(crew).in_doubt, tally(crew).evacuated) == (136, 96, 136)
     assert sum(tally(crew).states.values()) == tally(crew).total
-    assert "doublon est possible : 96" in read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]))).text
-    assert "dont jusqu’à 96 en doublon possible" in mayor.get(reverse("crisis:board", args=[crew.room.pk])).text
+    assert "en double : 96" in read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]))).text
+    assert "en double : 96" in read_main(mayor.get(reverse("crisis:board", args=[crew.room.pk]))).text
     mayor.post(url(stay, "party_unlink"), {"other": find(crew, "Camping").pk})
     assert (tally(crew).safe, tally(crew).in_doubt) == (232, 0)
 
@@ -141,11 +141,11 @@ def test_a_family_splits_and_is_put_together_again(crew, mayor, evacuation):
     assert split(mayor, family, name="Tous", size=3).status_code == 422
     for _attempt in range(2):
         split(mayor, family, name="Yann", place="CHU", form_key=key)
-    assert (tally(crew).total, tally(crew).count("hospital"), find(crew, "Morvan").status) == (307, 1, "transport")
+    assert (tally(crew).total, tally(crew).count("hospital"), find(crew, "Morvan").status) == (304, 1, "transport")
     page = read_main(mayor.get(url(find(crew, "Yann"), "party_same")))
     assert page.get("listitem", "Morvan").get("button", "Réunir")
     mayor.post(url(find(crew, "Yann"), "party_link"), {"other": family.pk})
-    assert (find(crew, "Morvan").headcount, tally(crew).total) == (3, 307)
+    assert (find(crew, "Morvan").headcount, tally(crew).total) == (3, 304)
 
 
 def test_a_registered_person_leaves_their_sheltered_household_for_hospital(crew, mayor, evacuation):

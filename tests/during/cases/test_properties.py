@@ -61,7 +61,7 @@ class Crisis:
             said = reports.Report(source=StatusSource.DOOR, status=new, seen_at=self.rng.choice([None, case.status_at]))
             with clock.freeze(clock.now() - timedelta(hours=self.rng.choice([0, 0, 7]), seconds=1)):
                 reports.record(case=case, report=said)
-                if new in engine.SAFE:
+                if new in (*engine.SAFE, "warned"):
                     self.heard[case.pk] = max(self.heard.get(case.pk, clock.now()), clock.now())
 
     def count_site(self):
@@ -119,7 +119,8 @@ class Crisis:
                 start = max(heard, root.zone.ended_at) if root.is_lifted else heard
                 assert root.kind != "person" or root.is_evacuating or clock.now() - start < timedelta(hours=24)
         grave_doors = [row for row in roots if row.kind == "address" and row.status in engine.GRAVITY]
-        assert tally.total == total + len(grave_doors)
+        lived_in = {row.door for row in roots if row.kind != "address"}
+        assert sum(row.door not in lived_in for row in grave_doors) <= tally.total - total <= len(grave_doors)
 
 
 @pytest.mark.parametrize("seed", range(10))

@@ -8,7 +8,7 @@ from boucle.foundation.territories.actions import bump_revision
 from tests.factories import rooms
 from tests.html_forms import read_form, submit
 
-ANSWERS = {"address": "3 rue du Lac", "phone": "0639980001", "what": "need", "theme": "manger"}
+ANSWERS = {"address": "3 rue du Lac", "phone": "0639980001", "theme": "manger"}
 
 
 @pytest.fixture
@@ -38,9 +38,10 @@ def test_visitors_of_a_cached_form_each_have_their_own_tokens(front, url):
     pages = [visitor.get(url) for visitor in visitors]
     assert len({visitor.cookies["csrftoken"].value for visitor in visitors}) == 3
     assert len({read_form(page, "text")["key"][0] for page in pages}) == 3
+    answers = ANSWERS | ({"what": "need"} if url.endswith("report/") else {})
     for number, (visitor, page) in enumerate(zip(visitors, pages, strict=True)):
         assert "no-store" in page["Cache-Control"] and "ETag" not in page
-        assert submit(visitor, page, **ANSWERS, text=f"La cave numéro {number} est inondée").status_code == 200
+        assert submit(visitor, page, **answers, text=f"La cave numéro {number} est inondée").status_code == 200
     assert Contribution.objects.filter(text__startswith="La cave numéro").count() == 3
 
 

@@ -23,7 +23,7 @@ from tests.factories import rooms
 from tests.html_forms import submit
 
 REPORT, ASK = "report/", "neighbours/ask/"
-WHAT = {REPORT: "information", ASK: "need"}
+OWN_ANSWERS = {REPORT: {"what": "information"}, ASK: {}}
 ANSWERS = {"text": "Des courses à porter", "address": "3 rue du Lac", "theme": "manger"}
 
 
@@ -40,7 +40,7 @@ def place(crew):
 
 def send(place, page, phone, client=None, **answers):
     client = client or Client()
-    typed = ANSWERS | {"what": WHAT[page], "phone": phone} | answers
+    typed = ANSWERS | OWN_ANSWERS[page] | {"phone": phone} | answers
     response = submit(client, client.get(f"/t/{place.slug}/{page}"), **typed)
     assert response.status_code == 200
     return response
@@ -56,7 +56,7 @@ def test_a_form_and_its_receipt_run_few_statements(place, client, page, limit):
     send(place, page, "0639980001")
     blank = client.get(f"/t/{place.slug}/{page}")
     with CaptureQueriesContext(connection) as run:
-        assert submit(client, blank, **ANSWERS, what=WHAT[page], phone="0639980002").status_code == 200
+        assert submit(client, blank, **ANSWERS, **OWN_ANSWERS[page], phone="0639980002").status_code == 200
     assert len(list_statements(run)) <= limit
 
 

@@ -42,7 +42,7 @@ from boucle.during.crisis.models import (
 from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
 from boucle.during.mutual_aid.models import Callee, Match, Need
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, select_callees
-from boucle.foundation.core import phones
+from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.models import Contribution, Delivery
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.server.backups import archive, restore, staging, upgrade
@@ -233,6 +233,7 @@ def check_cases(*, had_cases: bool = False) -> None:
     assert not Stay.objects.filter(case=None).exclude(name="").exists()
     columns = ("pk", "status", "place", "headcount")
     stored = list(Case.objects.values_list(*columns))
+    lapsed = set(Case.objects.filter(status="arrived", expires_at__lte=clock.now()).values_list("pk", flat=True))
     # A release that had cases left a callee's own column as it was, and wrote the outcome on the case.
     outcomes = dict(select_callees().values_list("pk", "current" if had_cases else "outcome"))
     with transaction.atomic():
@@ -240,7 +241,9 @@ def check_cases(*, had_cases: bool = False) -> None:
         assert not Callee.objects.filter(OPEN_CALLEE, case=None).exclude(campaign__situation=None).exists()
         assert dict(select_callees().values_list("pk", "current")) == outcomes
         cases_status.refresh(row[0] for row in stored)
-        assert list(Case.objects.values_list(*columns)) == stored
+        # These backups are old, so the worker would now let the stays of their shelters lapse.
+        expected = [(pk, "to_warn" if pk in lapsed else status, *rest) for pk, status, *rest in stored]
+        assert list(Case.objects.values_list(*columns)) == expected
         transaction.set_rollback(True)
 
 

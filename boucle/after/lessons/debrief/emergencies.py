@@ -17,7 +17,7 @@ from django.utils.translation import gettext as _
 from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine.statuses import RESETS
-from boucle.during.cases.enums import CaseStatus, StatusSource
+from boucle.during.cases.enums import CaseOrigin, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.enums import EMERGENCY_SERVICES, Origin
 from boucle.during.crisis.models import LogEntry, Message, Room, Signal
@@ -106,6 +106,8 @@ def _iter_cases(room: Room, handoffs: dict[int, list[Handoff]]) -> Iterator[Emer
     for update in StatusUpdate.objects.filter(case__in=rows).annotate(root=Coalesce("case__merged_into", "case")):
         histories[update.root].append(update)
     steps, readings = _list_case_steps(room, handoffs)
+    answered = Message.objects.filter(case__in=rows, case__origin=CaseOrigin.STAFF).order_by()
+    written_at = dict(answered.values_list("case").annotate(Min("received_at")))  # before a member typed its answers
     for case in Case.objects.filter(pk__in=roots):
         key = case.continued_as_id or case.pk
         history = histories[case.pk]
@@ -115,6 +117,7 @@ def _iter_cases(room: Room, handoffs: dict[int, list[Handoff]]) -> Iterator[Emer
             own = [each for each in steps[key] if first.at <= each.at and (last is None or each.at <= last.at)]
             traces = [*readings[key], *(each.at for each in own), *(each.at for each in history if each.user_id)]
             emergency = _describe_episode(room, case, first, last)
+            emergency = replace(emergency, came_at=min(first.at, written_at.get(first.case_id, first.at)))
             yield _add_steps(emergency, min(own, default=None), traces)
 
 
@@ -152,7 +155,8 @@ def _describe_episode(room: Room, case: Case, first: StatusUpdate, last: StatusU
 
 def _add_steps(emergency: Emergency, handoff: Handoff | None, traces: Iterable[datetime]) -> Emergency:
     """Nothing marks a case as read, so the first thing that a member did about it stands for the reading."""
-    read_at = min((at for at in traces if at >= emergency.came_at), default=None)
+    during = (at for at in traces if emergency.came_at <= at <= (emergency.ended_at or at))
+    read_at = min(during, default=None)
     return replace(emergency, handoff=handoff, read_at=read_at)
 
 

@@ -14,8 +14,8 @@ from boucle.after.recovery.models import Photo, Recovery, VictimFile
 from boucle.after.recovery.queries import files as queries
 from boucle.during.cases import engine
 from boucle.during.cases.actions import listing, reports
-from boucle.during.cases.enums import LIFTED, CaseKind, CaseStatus, StatusSource
-from boucle.during.cases.models import Case
+from boucle.during.cases.enums import LIFTED, CaseKind, CaseOrigin, CaseStatus, StatusSource
+from boucle.during.cases.models import Case, identify
 from boucle.during.cases.queries import IS_NAMED
 from boucle.during.crisis.people.actions import new_cases, stays
 from boucle.foundation.accounts.models import User
@@ -200,7 +200,9 @@ def _save_household(file: VictimFile, values: Mapping[str, Any]) -> None:
         new_cases.correct_identity(case=case, draft=Case(**identity))
         return
     place = {"situation": recovery.situation, "territory": recovery.territory}
-    file.case = Case.objects.create(key=f"file:{file.form_key}", kind=CaseKind.VICTIM, **place, **identity)
+    file.case = Case.objects.create(
+        **identify(CaseOrigin.FILE, file.form_key), kind=CaseKind.VICTIM, **place, **identity
+    )
 
 
 @site_language()

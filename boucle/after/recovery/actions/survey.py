@@ -12,7 +12,7 @@ from boucle.after.recovery.actions import files, households
 from boucle.after.recovery.enums import STRICKEN, Damage, get_worst
 from boucle.after.recovery.models import Recovery, VictimFile, Visit
 from boucle.after.recovery.queries import files as queries
-from boucle.during.cases.enums import CaseKind, Instruction
+from boucle.during.cases.enums import CaseKind, CaseOrigin, Instruction
 from boucle.during.cases.models import Case
 from boucle.during.cases.queries import IS_NAMED
 from boucle.during.crisis import actions as crisis_actions
@@ -155,7 +155,7 @@ def _add_visits(recovery: Recovery, houses: list[tuple[Address, str]]) -> dict[s
         for house, street in houses
         if house.key not in visits
     }
-    listed = list(queries.select_listed(recovery).filter(key__startswith="address:")) if drafts else []
+    listed = list(queries.select_listed(recovery).filter(origin=CaseOrigin.ADDRESS)) if drafts else []
     known = {key: door for door in listed for key in (door.key, door.location.key)}
     doors = {key: known.get(key) or known.setdefault(draft.key, draft) for key, draft in drafts.items()}
     bulk_insert([draft for key, draft in drafts.items() if doors[key] is draft])
@@ -171,6 +171,7 @@ def _build_door(recovery: Recovery, house: Address, street: str) -> Case:
     return Case(
         situation_id=recovery.situation_id,
         territory_id=recovery.territory_id,
+        origin=CaseOrigin.ADDRESS,
         key=fit(Case, "key", addresses.build_door_key(house) if house.street else f"address:{words}"),
         kind=CaseKind.ADDRESS,
         instruction=Instruction.RETURN,

@@ -33,10 +33,11 @@ NEEDS_A_HOME = IS_OPEN & ~Q(case__status=CaseStatus.DECEASED)  # a survivor woul
 IS_VICTIM = Q(damage__in=STRICKEN)
 IS_TO_ASSESS = IS_OPEN & Q(damage="")
 MAY_BE_VICTIM = IS_VICTIM | IS_TO_ASSESS
-IS_TO_CHECK = Q(is_checked=False) | Q(has_news=True) | Q(may_be_duplicate=True)
+MAY_GO_HOME = Q(lodging=Lodging.SHELTER, damage="")  # most evacuees can, so staff are asked about their home first
+IS_TO_CHECK = Q(is_checked=False) | Q(has_news=True) | Q(may_be_duplicate=True) | MAY_GO_HOME
 IS_DISPLACED = Q(lodging__in=AWAY) | (Q(damage=Damage.UNINHABITABLE) & ~Q(lodging__in=SETTLED))
 HAS_NO_LODGING = Q(lodging=Lodging.NOWHERE) | Q(damage=Damage.UNINHABITABLE, lodging__in=("", Lodging.HOME))
-NEEDS_LODGING = HAS_NO_LODGING | Q(lodging=Lodging.SHELTER)
+NEEDS_LODGING = HAS_NO_LODGING | Q(lodging=Lodging.SHELTER, damage__in=STRICKEN)
 HAS_SENT_SMS = Q(sms__status__in=(Status.SENT, Status.DELIVERED))
 IS_NOTIFIED = Q(is_settled=True) | Q(email__sent_at__isnull=False) | HAS_SENT_SMS
 
@@ -202,7 +203,7 @@ def select_listed(recovery: Recovery) -> QuerySet[Case]:
     roots = cases_queries.select_roots(cases_queries.select_all(recovery.situation))
     hosted = Stay.objects.filter(shelter__territory=recovery.territory_id, case__isnull=False).values_list(ROOT)
     is_own = Q(territory=recovery.territory_id) | Q(territory=recovery.situation.territory_id, pk__in=hosted)
-    return cases_queries.select_roots(roots).filter(is_own).exclude(key__contains=":purged:")
+    return cases_queries.select_roots(roots).filter(is_own, is_erased=False)
 
 
 def select_stricken(recovery: Recovery) -> QuerySet[Case]:

@@ -7,7 +7,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import status
-from boucle.during.cases.enums import Instruction
+from boucle.during.cases.enums import CaseKind, Instruction
 from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.foundation.core.actions import bulk_insert, bulk_update
 from boucle.foundation.situations.models import Situation
@@ -67,14 +67,26 @@ def _copy_cases(situation: Situation, ids: list[int], is_ordered: dict[int, bool
         copy.situation = situation
         copy.continued_as_id = case.root_id
         copy.key = key
+        copy.subscriber_id = None
         if case.zone_id and not is_ordered[case.pk]:
             copy.evacuated = 0
     bulk_insert(list(copies.values()))
+    _keep_sites(situation, copies)
     updates = list(StatusUpdate.objects.filter(case__in=list(copies)))
     for update in updates:
-        update.pk, update.case_id, update.note = None, copies[update.case_id].pk, ""
+        update.pk = None
+        update.case_id = copies[update.case_id].pk
+        update.note = update.callback = ""
+        update.is_unread = False
     bulk_insert(updates)
     return copies
+
+
+def _keep_sites(situation: Situation, copies: dict[int, Case]) -> None:
+    """The closed crisis still counts a site's residents within it."""
+    for pk, copy in copies.items():
+        if copy.kind == CaseKind.SITE:
+            situation.held_cases.filter(site=pk, listings=None).update(site=copy)
 
 
 def _pass_on(situation: Situation, ids: list[int]) -> None:

@@ -47,8 +47,10 @@ def join(kept: Case, twin: Case) -> None:
 @transaction.atomic
 def rejoin_crisis(situation: Situation) -> None:
     """Give a reopened crisis the cases themselves, in place of its dated copies."""
-    copies = situation.held_cases.exclude(continued_as=None).exclude(continued_as__key__contains=":purged:")
+    copies = situation.held_cases.exclude(continued_as=None).filter(continued_as__is_erased=False)
     rows = list(copies.values_list("continued_as__pk", "evacuated"))
+    for pk, site_id in copies.filter(kind=CaseKind.SITE).values_list("pk", "continued_as"):
+        Case.objects.filter(site=pk).update(site=site_id)
     copies.delete()
     sharing.share(situation=situation, case_ids=[pk for pk, _evacuated in rows])
     sharing.mark_ordered(situation=situation, case_ids=[pk for pk, evacuated in rows if evacuated])

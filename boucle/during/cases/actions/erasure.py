@@ -2,7 +2,7 @@
 
 from django.db import models
 from django.db.models import CharField, Q, QuerySet, Value
-from django.db.models.functions import Cast, Concat, StrIndex, Substr
+from django.db.models.functions import Cast, Concat
 
 from boucle.during.cases import events, queries
 from boucle.during.cases.actions import links
@@ -12,6 +12,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.personal_data.actions.erasure import mask_in_archives
 from boucle.foundation.personal_data.registry import ROLES
 from boucle.foundation.situations.enums import PUBLIC_NATURES
+
+BLANK_UPDATE = {"note": "", "place": "", "callback": "", "is_unread": False}
 
 
 def match_expired_cases() -> Q:
@@ -32,7 +34,7 @@ def purge_health_notes() -> int:
     """A case that a victim's file or an order keeps loses, on time, all but its name, phones and address."""
     kept = Case.objects.filter(_match_old(), queries.IS_NAMED, _match_needed()).exclude(queries.IN_EMERGENCY)
     mask_in_archives([(ROLES["listed"], kept)])
-    StatusUpdate.objects.filter(case__in=kept).exclude(note="", place="").update(note="", place="")
+    StatusUpdate.objects.filter(case__in=kept).exclude(**BLANK_UPDATE).update(**BLANK_UPDATE)
     blank = {"remarks": "", "place": "", "is_fragile": False, "contact": None}
     return kept.exclude(**blank).update(**blank)
 
@@ -47,17 +49,16 @@ def erase_cases(cases: QuerySet[Case]) -> None:
     for row in cases.exclude(merged_into=None).exclude(merged_into__in=ids).exclude(lent=""):
         links.withdraw_phones(row)
     _detach_channels(cases)
-    StatusUpdate.objects.filter(case__in=ids).update(place="", note="")
+    StatusUpdate.objects.filter(case__in=ids).update(**BLANK_UPDATE)
     cases.filter(situation__closed_at=None).update(similar_to=None)  # nobody could answer it any more
-    origin = Substr("key", 1, StrIndex("key", Value(":")))
-    key = Concat(origin, Value("purged:"), Cast("pk", CharField()))
+    key = Concat("origin", Value(":purged:"), Cast("pk", CharField()))  # the former may hold a name or an address
     emptied = dict.fromkeys(("name", "name_key", "phones", "address", "street", "door", "remarks", "place"), "")
-    unlinked = dict.fromkeys(("contact", "address_parts", "lat", "lon"))
-    cases.update(key=key, number=0, is_fragile=False, **emptied, **unlinked)
+    unlinked = dict.fromkeys(("contact", "address_parts", "lat", "lon", "subscriber_id"))
+    cases.update(key=key, is_erased=True, number=0, is_fragile=False, **emptied, **unlinked)
 
 
 def _match_old() -> Q:
-    return Q(situation__closed_at__lt=clock.now() - NAME_RETENTION) & ~Q(key__contains=":purged:")
+    return Q(situation__closed_at__lt=clock.now() - NAME_RETENTION, is_erased=False)
 
 
 def _detach_channels(cases: QuerySet[Case]) -> None:

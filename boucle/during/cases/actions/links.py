@@ -3,13 +3,14 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import permutations
+from typing import Any
 
 from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.during.cases import events, queries
-from boucle.during.cases.actions import sharing, status
+from boucle.during.cases.actions import sharing, sites, status
 from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.engine.loans import MAX_PHONES, Loan
 from boucle.during.cases.enums import CaseKind, Instruction
@@ -25,31 +26,20 @@ KIND_PRECEDENCE = (CaseKind.SITE, CaseKind.PERSON, CaseKind.HOUSEHOLD)  # for th
 ORDER_PRECEDENCE = ("", Instruction.RETURN, Instruction.CHECK, Instruction.LEAVE)
 ORDER_FIELDS = ("zone_id", "instruction", "is_unlocated", *DOOR_FIELDS)
 BORROWED = ("zone", *ORDER_FIELDS, "phones", "address", *stored.COLUMNS, "is_fragile")
-HEADS = ("evacuated", "headcount")
+COMPARED = "pk merged_into_id site_id origin kind name name_key phones address evacuated headcount".split()
 
 
 def propose_links(situation: Situation, cases: Sequence[Case]) -> None:
-    """Mark each case that has the phone number or the name of another, or comes from a site.
+    """Give each case its site, and mark each that has the phone number or the name of another, or names a site.
 
-    Only a person may confirm it. A closed crisis's dated copy is left out: it would match its own original.
+    Only a person may confirm a mark. A closed crisis's dated copy is left out: it would match its own original.
     """
     cases = [case for case in cases if not case.continued_as_id]
     described = [case for case in cases if case.kind != CaseKind.ADDRESS and (case.name or case.phones or case.address)]
     if not described:
         return
-    entries = [
-        lookalikes.Entry(
-            case.pk,
-            case.root_id,
-            case.origin,
-            case.name,
-            case.phones,
-            case.address,
-            house=case.location.house_key,
-            is_parted=_is_parted(case.key, case.evacuated, case.headcount),
-        )
-        for case in described
-    ]
+    sites.attach_by_address(situation, described)
+    entries = [_describe(case, case.location.house_key) for case in described]
     index = lookalikes.Index(_iter_listed(situation, entries))
     new = {case.pk for case in cases}
     for case, entry in zip(described, entries, strict=True):
@@ -61,26 +51,27 @@ def propose_links(situation: Situation, cases: Sequence[Case]) -> None:
 
 def _iter_listed(situation: Situation, wanted: list[lookalikes.Entry]) -> Iterator[lookalikes.Entry]:
     named = queries.select_compared(situation).filter(queries.IS_NAMED, continued_as=None).order_by()
-    columns = ("pk", "merged_into", "key", "kind", "name", "name_key", "phones", "address", "address_parts__house")
     sieve = lookalikes.Sieve(wanted) if len(wanted) <= MAX_SIFTED else None
-    for pk, root_id, key, kind, name, name_key, phones, address, house, *heads in named.values_list(*columns, *HEADS):
-        is_site = kind == CaseKind.SITE
-        if is_site or sieve is None or sieve.may_resemble(name_key, phones, house):
-            yield lookalikes.Entry(
-                pk,
-                root_id or pk,
-                key.partition(":")[0],
-                name,
-                phones,
-                address,
-                is_site,
-                house or "",
-                _is_parted(key, *heads),
-            )
+    for row in named.values_list(*COMPARED, "address_parts__house", named=True):
+        house = row.address_parts__house or ""
+        if row.kind == CaseKind.SITE or sieve is None or sieve.may_resemble(row.name_key, row.phones, house):
+            yield _describe(row, house)
 
 
-def _is_parted(key: str, evacuated: int, headcount: int) -> bool:
-    return key.startswith("stay:") and 0 < evacuated < headcount
+def _describe(row: Any, house: str) -> lookalikes.Entry:
+    is_site = row.kind == CaseKind.SITE
+    return lookalikes.Entry(
+        id=row.pk,
+        root_id=row.merged_into_id or row.pk,
+        origin=row.origin,
+        name=row.name,
+        phones=row.phones,
+        address=row.address,
+        is_site=is_site,
+        house=house,
+        is_parted=not is_site and 0 < row.evacuated < row.headcount,
+        site_id=row.site_id,
+    )
 
 
 def _show_to_those_who_search(cases: list[Case]) -> None:
@@ -116,7 +107,7 @@ def link(*, case: Case, other: Case, is_part: bool = False) -> Case:
         sharing.withdraw_guess(row=kept, known=merged)
         absorb(kept, merged)
     Case.objects.filter(Q(similar_to=kept) | Q(similar_to__merged_into=kept), pk=kept.pk).update(similar_to=None)
-    _ask_next_question(kept.pk)
+    ask_next_question(kept.pk)
     [kept] = status.refresh([kept.pk])
     events.linked.send(Case, case=kept)
     kept.refresh_from_db()
@@ -137,10 +128,14 @@ def absorb(kept: Case, merged: Case) -> None:
     Listing.objects.filter(case=kept, situation__in=ordered).update(is_ordered=True)
     Case.objects.filter(queries.match_group(merged)).update(merged_into=kept, similar_to=None)
     Case.objects.filter(similar_to=merged).update(similar_to=kept)
+    if kept.kind == CaseKind.SITE:
+        Case.objects.filter(site=merged).update(site=kept)
+    elif kept.site_id is None:
+        kept.site_id = merged.site_id
     merged.lent = _borrow(kept, merged).serialize()
     kept.distinct_ids = sorted({*(kept.distinct_ids or ()), *(merged.distinct_ids or ())} - {kept.pk}) or None
     bulk_update([merged], ["lent"])
-    bulk_update([kept], [*BORROWED, "distinct_ids"])
+    bulk_update([kept], [*BORROWED, "distinct_ids", "site"])
 
 
 def _borrow(kept: Case, merged: Case) -> Loan:
@@ -208,15 +203,16 @@ def separate(*, case: Case, other: Case) -> None:
             _give_back(second, row)
         row.distinct_ids = [*(row.distinct_ids or ()), second.pk]
         row.similar_to_id = None if row.similar_to_id == second.pk else row.similar_to_id
-    bulk_update(pair, ["distinct_ids", "similar_to"])
+        row.site_id = None if row.site_id == second.pk else row.site_id
+    bulk_update(pair, ["distinct_ids", "similar_to", "site"])
     events.separated.send(Case, case_ids=[row.pk for row in pair])
     for row in pair:
-        _ask_next_question(row.pk)
+        ask_next_question(row.pk)
     status.refresh(row.pk for row in pair)
 
 
-def _ask_next_question(case_id: int) -> None:
-    """A case asks about one lookalike at a time, and a namesake must not hide the true duplicate."""
+def ask_next_question(case_id: int) -> None:
+    """Look for a case's next lookalike. It asks about one at a time, and a namesake must not hide the true one."""
     case = Case.objects.get(pk=case_id)
     if not (case.similar_to_id or case.merged_into_id):
         asking = Case.objects.filter(similar_to=case).values_list("pk", flat=True)

@@ -8,8 +8,8 @@ from django.db import transaction
 from boucle.during.cases import events, queries
 from boucle.during.cases.actions import links, reports, sharing, status
 from boucle.during.cases.engine.statuses import LIFE_SUPPORT
-from boucle.during.cases.enums import CaseKind
-from boucle.during.cases.models import Case
+from boucle.during.cases.enums import CaseKind, CaseOrigin
+from boucle.during.cases.models import Case, StatusUpdate, identify
 from boucle.foundation.core import phones, text
 from boucle.foundation.core.actions import bulk_insert
 from boucle.foundation.core.columns import fit
@@ -21,7 +21,7 @@ from boucle.foundation.territories.addresses.values import Address
 
 IDENTITY = ("name", "name_key", "phones", "address", *COLUMNS, "remarks", "is_fragile")
 # Keys made of words, which each commune may have. The others are unique on the site.
-LOCAL_ORIGINS = ("address", "site")
+LOCAL_ORIGINS = (CaseOrigin.ADDRESS, CaseOrigin.SITE)
 
 
 def describe(situation: Situation, name: str, numbers: Iterable[str], address: Address, remarks: str) -> dict[str, Any]:
@@ -48,7 +48,11 @@ def build_registered(
 ) -> Case:
     identity = describe(situation, contact.name, numbers, contact.location, remarks)
     return Case(
-        key=f"register:{contact.pk}", kind=CaseKind.PERSON, territory_id=territory_id, contact=contact, **identity
+        **identify(CaseOrigin.REGISTER, contact.pk),
+        kind=CaseKind.PERSON,
+        territory_id=territory_id,
+        contact=contact,
+        **identity,
     )
 
 
@@ -82,19 +86,20 @@ def add_cases(*, situation: Situation, drafts: Sequence[Case]) -> list[Case]:
     return found
 
 
-def prepare_uncompared(*, situation: Situation, row: Case, report: reports.Report) -> Callable[[], None]:
-    """Give a new row its status, and return the function that inserts it, to call inside a transaction.
+def prepare_uncompared(*, situation: Situation, row: Case, report: reports.Report) -> Callable[[], StatusUpdate]:
+    """Give a new row its status. Return the function that inserts it inside a transaction, and returns its update.
 
     Nothing is read under the write lock. The worker later finds the row's order and its lookalikes.
     """
     row.situation = situation
     row.is_uncompared = True
-    updates = reports.build_updates(row, row, report)
+    updates = [reports.build_update(row, row, report)]
     status.set_first_standing(row, updates)
 
-    def insert() -> None:
+    def insert() -> StatusUpdate:
         bulk_insert([row])
         bulk_insert(updates)
+        return updates[0]
 
     return insert
 

@@ -8,12 +8,12 @@ from django.db.models import Q, QuerySet
 from boucle.during.cases import engine, events, queries
 from boucle.during.cases.actions import erasure, links, status
 from boucle.during.cases.engine.statuses import RESETS
-from boucle.during.cases.enums import MESSAGE, REQUEST, StatusSource
+from boucle.during.cases.enums import MENTIONS, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.foundation.core.languages import site_gettext
 
 SOURCES = (StatusSource.SIGNAL, StatusSource.SMS, StatusSource.REQUEST)
-IS_MENTION = Q(key__startswith=f"{MESSAGE}:") | Q(key__startswith=f"{REQUEST}:")
+IS_MENTION = Q(origin__in=MENTIONS)
 
 
 @transaction.atomic
@@ -71,7 +71,7 @@ def _is_empty(row: Case) -> bool:
 
 def _pass_name_on(row: Case) -> None:
     """Let another of its rows stand for a case, so that staff still know who it is."""
-    heir = min(row.merged.exclude(key__contains=":purged:"), key=links.rank_as_root, default=None)
+    heir = min(row.merged.filter(is_erased=False), key=links.rank_as_root, default=None)
     if heir is None:
         return
     links.copy_order(row, heir)

@@ -8,8 +8,8 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases import events, queries
 from boucle.during.cases.actions import links, listing, reports, sharing, status
-from boucle.during.cases.enums import CaseKind, StatusSource
-from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.cases.enums import CaseKind, CaseOrigin, StatusSource
+from boucle.during.cases.models import Case, StatusUpdate, identify
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
@@ -42,7 +42,7 @@ def take_out(*, case: Case, part: Case) -> Case:
     events.list_changing.send(Case, situation=case.situation)
     rows = Case.objects.filter(queries.match_group(case))
     remaining = case.headcount - part.headcount
-    rows.filter(size__gt=remaining).exclude(key__startswith="register:").update(size=remaining)
+    rows.filter(size__gt=remaining).exclude(origin=CaseOrigin.REGISTER).update(size=remaining)
     if not part.address:
         part.location = case.location
         links.copy_order(case, part)
@@ -56,10 +56,11 @@ def take_out(*, case: Case, part: Case) -> Case:
 
 def _add_part(root: Case, name: str, size: int, form_key: UUID) -> Case:
     identity = listing.describe(root.situation, name, [], root.location, "")
-    part = Case(key=f"split:{form_key}", kind=CaseKind.HOUSEHOLD, size=size, headcount=size, **identity)
+    part = Case(**identify(CaseOrigin.SPLIT, form_key), kind=CaseKind.HOUSEHOLD, size=size, headcount=size, **identity)
     part.territory_id = root.territory_id
     part.situation_id = root.situation_id
     part.since = root.since
+    part.site_id = root.site_id
     links.copy_order(root, part)
     part.save()
     for listed in root.listings.select_related("situation"):

@@ -1,7 +1,8 @@
 """Add updates to cases, and store the status that they give."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import islice, product
 
 from django.db import transaction
@@ -69,15 +70,24 @@ def _refresh_chunk(ids: list[int]) -> list[Case]:
         crises[pk].add(situation_id)
     concerned = set().union(*crises.values())
     hours = {pk: found for find in registry.ROUND_FINDERS for pk, found in find(concerned).items()}
+    leaving = _find_told_to_leave([rows[pk] for pk in root_ids], updates)
     for pk in root_ids:
         round_hours = min(hours.get(each, DEFAULT_ROUND_HOURS) for each in crises[pk])
         facts = _gather_facts(rows[pk], groups[pk], round_hours, stays)
+        facts = replace(facts, is_told_to_leave=True) if pk in leaving else facts
         computed = standing.compute_standing(facts, updates[pk], clock.now())
         for row, name in product(groups[pk], COMPUTED):
             setattr(row, name, getattr(computed, name))
     bulk_update(list(rows.values()), COMPUTED)
     announce(*concerned)
     return [rows[pk] for pk in sorted(root_ids)]
+
+
+def _find_told_to_leave(roots: list[Case], updates: Mapping[int, list[StatusUpdate]]) -> set[int]:
+    """Look only at those who were warned, for whom it decides whether they are safe."""
+    warned = [root for root in roots if any(each.status == CaseStatus.WARNED for each in updates[root.pk])]
+    warned = [root for root in warned if not root.instruction]
+    return {pk for find in registry.LEAVING_FINDERS for pk in find(warned)} if warned else set()
 
 
 def _find_stays(ids: list[int]) -> dict[int, standing.Lodging | None]:
@@ -136,7 +146,11 @@ def record_return(case_ids: Iterable[int]) -> list[Case]:
 def expire_statuses() -> int:
     """Make the next round's calls due. Pages and figures do not wait for this."""
     due = Case.objects.filter(expires_at__lte=clock.now(), situation__closed_at=None, merged_into=None)
-    return len(ask_again(cases=due, source=StatusSource.ROUND)) if due.exists() else 0
+    ids = list(due.values_list("pk", flat=True))
+    if ids:
+        refresh(ids)  # a stay lapses by itself, unless its shelter has been confirmed since
+        ask_again(cases=due, source=StatusSource.ROUND)
+    return len(ids)
 
 
 @fast_select.cache_sql

@@ -9,8 +9,10 @@ from boucle.during.cases.engine.statuses import (
     GRAVE,
     GRAVITY,
     OUT,
+    RESCUES,
     SAFE,
     SELF_DECLARED,
+    UNCONFIRMED,
 )
 
 __all__ = [
@@ -21,8 +23,10 @@ __all__ = [
     "GRAVE",
     "GRAVITY",
     "OUT",
+    "RESCUES",
     "SAFE",
     "SELF_DECLARED",
+    "UNCONFIRMED",
     "find_peak_missing",
     "get_site_status",
     "resolve",

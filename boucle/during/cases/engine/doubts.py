@@ -1,10 +1,8 @@
 """How many people are counted twice, if every unanswered "same people?" has the answer yes."""
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
-
-WITHOUT_NEWS = ("to_warn", "warned")
 
 
 class Entry(NamedTuple):
@@ -14,7 +12,7 @@ class Entry(NamedTuple):
     is_grave: bool
     safe: int
     evacuated: int
-    people: Mapping[str, int] = {}  # by status
+    people: int = 0
 
 
 def count_doubtfully_safe(entries: Sequence[Entry]) -> int:
@@ -32,21 +30,9 @@ def count_evacuated_twice(entries: Sequence[Entry]) -> int:
     return sum(entry.evacuated for entry in entries) - once
 
 
-def count_repeated(group: Sequence[Entry], statuses: Collection[str]) -> int:
-    """Count the lookalikes with these statuses whom a link may take away. Any other news may replace theirs."""
-
-    def count_within(entry: Entry) -> int:
-        return sum(heads for status, heads in entry.people.items() if status in statuses)
-
-    def count_all(entry: Entry) -> int:
-        return sum(entry.people.values())
-
-    present = {status for entry in group for status in entry.people}
-    if present.isdisjoint(statuses):
-        return 0
-    others = present.difference(statuses, WITHOUT_NEWS)
-    sure = 0 if others else count_once(group, count_within)
-    return min(sum(map(count_within, group)) - sure, sum(map(count_all, group)) - count_once(group, count_all))
+def count_repeated(group: Sequence[Entry]) -> int:
+    """Count the people whom linking these lookalikes would take off the total."""
+    return sum(entry.people for entry in group) - count_once(group, lambda entry: entry.people)
 
 
 def count_once(group: Sequence[Entry], count: Callable[[Entry], int]) -> int:

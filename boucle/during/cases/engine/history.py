@@ -35,7 +35,7 @@ class Resolution:
 
     @property
     def is_sheltered(self) -> bool:
-        """A shelter's register is kept up to date, so presence in it never grows old."""
+        """A round does not ask again for those in a shelter's register: see `standing.let_stays_lapse`."""
         return self.current is not None and (self.current.source, self.current.status) == ("shelter", "arrived")
 
     @property

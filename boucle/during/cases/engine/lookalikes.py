@@ -25,6 +25,7 @@ class Entry:
     is_site: bool = False
     house: str = ""  # see `Address.house_key`
     is_parted: bool = False  # a shelter has only some of them
+    site_id: int | None = None  # of the site within which it is counted
 
     @cached_property
     def spelt(self) -> Name:
@@ -65,9 +66,9 @@ class Index:
 
 
 def may_be_same(entry: Entry, other: Entry) -> bool:
-    """Each list already has one entry for each person; only messages, forms and check-ins can come twice."""
+    """Each list already has one entry for each person, but those whom a household left behind may be on it too."""
     is_other_line = entry.origin in LISTS and entry.origin == other.origin
-    return entry.root_id != other.root_id and not is_other_line
+    return entry.root_id != other.root_id and (entry.is_parted or other.is_parted or not is_other_line)
 
 
 def score(entry: Entry, other: Entry) -> int:
@@ -80,7 +81,9 @@ def score(entry: Entry, other: Entry) -> int:
         return points or int(may_be_left_behind(entry, other) or may_be_left_behind(other, entry))
     if points:
         return points + HOUSE_POINTS
-    has_news = entry.origin not in LISTS or other.origin not in LISTS
+    if entry.site_id or other.site_id:  # sharing a site's address says nothing more
+        return 0 if entry.is_site or other.is_site else int(entry.spelt.may_be_relative(other.spelt))
+    has_news = entry.origin not in LISTS or other.origin not in LISTS or entry.is_parted or other.is_parted
     return int(not are_named or (has_news and entry.spelt.may_be_relative(other.spelt)))
 
 
@@ -93,7 +96,7 @@ def may_be_left_behind(entry: Entry, arrival: Entry) -> bool:
 
 def comes_from(entry: Entry, site: Entry) -> bool:
     """A camper gives the campsite, or its address, as their own."""
-    if entry.origin in LISTS or entry.root_id == site.root_id:
+    if entry.origin in LISTS or entry.site_id or entry.root_id == site.root_id:
         return False
     if entry.house and entry.house == site.house:
         return True

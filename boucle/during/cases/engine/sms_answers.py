@@ -9,11 +9,12 @@ SMS_ANSWERS = {
     **dict.fromkeys(("ok", "recu"), "warned"),
     "transport": "transport",
 }
+COURTESIES = ("svp", "stp", "merci", "please")
 
 
 def read_sms_answer(message: str) -> str:
     """Return the status that a one-word SMS gives. A question ("Parti ?") gives none, unless it calls for help."""
-    answer = SMS_ANSWERS.get(" ".join(text.tokenize(message)), "")
+    answer = SMS_ANSWERS.get(" ".join(word for word in text.tokenize(message) if word not in COURTESIES), "")
     if "?" in message and answer not in EMERGENCIES:
         return ""
     return answer

@@ -7,7 +7,7 @@ from itertools import accumulate, takewhile
 
 from boucle.during.cases.engine import history, visits
 from boucle.during.cases.engine.history import Update
-from boucle.during.cases.engine.statuses import CASUALTIES, GRAVITY, OUT, SAFE, SELF_DECLARED, SPOKEN
+from boucle.during.cases.engine.statuses import CASUALTIES, GRAVITY, OUT, SAFE, SELF_DECLARED, SPOKEN, UNCONFIRMED
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -17,6 +17,8 @@ class Lodging:
     left_behind: int = 0  # of their household, by their own account
     arrived_at: datetime | None = None
     unsafe_shelter: str = ""  # its name, if it lies in an evacuated zone
+    lapses_at: datetime | None = None  # when the register stops proving that they are there. None: not for now.
+    has_lapsed: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -34,6 +36,7 @@ class Facts:
     is_size_unknown: bool = False
     stays: Sequence[Lodging] = ()  # in the order of arrival
     evacuated: int = 0  # as last computed
+    is_told_to_leave: bool = False  # by an alert that is no order, and so gives it no instruction
 
     @property
     def is_site(self) -> bool:
@@ -49,7 +52,7 @@ class Facts:
 
     @property
     def present(self) -> int:
-        return sum(stay.size for stay in self.stays if stay.is_present)
+        return sum(stay.size for stay in self.stays if stay.is_present and not stay.has_lapsed)
 
     @property
     def is_counted_by_head(self) -> bool:
@@ -85,10 +88,12 @@ def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> 
     standing = keep_last_place(standing, facts, own)
     standing = forget_place_after_check_out(standing, facts, updates)
     standing = treat_well_as_warned(standing, facts, returned_at)
+    standing = treat_reached_as_well(standing, facts)
     standing = preserve_departures(standing, facts)
     standing = add_sheltered_by_head(standing, facts, now)
     if not state.is_lasting:
         standing = let_good_news_expire(standing, facts, returned_at)
+    standing = let_stays_lapse(standing, facts, state)
     standing = count_evacuated(standing, facts)
     standing = ask_for_visit(standing, facts, state)
     standing = replace(
@@ -183,6 +188,15 @@ def treat_well_as_warned(standing: Standing, facts: Facts, returned_at: datetime
     return standing
 
 
+def treat_reached_as_well(standing: Standing, facts: Facts) -> Standing:
+    """Count as safe those who spoke to staff and were not told to leave. A texted "OK" is only an acknowledgement."""
+    is_reached = standing.status == "warned" and standing.source in SPOKEN and not standing.counts
+    must_be_found = facts.instruction or facts.is_told_to_leave or standing.tried_at
+    if is_reached and facts.kind != "address" and not must_be_found:
+        return replace(standing, status="well")
+    return standing
+
+
 def preserve_departures(standing: Standing, facts: Facts) -> Standing:
     """After the return, only those of a group who never left are looked for, even once the others have gone home."""
     if facts.instruction != "check" or standing.counts or standing.status not in ("to_warn", "warned"):
@@ -232,6 +246,18 @@ def let_good_news_expire(standing: Standing, facts: Facts, returned_at: datetime
     hours = facts.round_hours / 2 if facts.is_fragile else facts.round_hours
     start = max(standing.status_at, returned_at or standing.status_at)
     return replace(standing, expires_at=start + timedelta(hours=hours))
+
+
+def let_stays_lapse(standing: Standing, facts: Facts, state: history.Resolution) -> Standing:
+    """Date the end of what only a shelter's register says. Once it has passed, they are to confirm again."""
+    listed = [stay for stay in facts.stays if stay.is_present]
+    has_other_news = state.current is not None and not state.is_sheltered and state.current.status not in UNCONFIRMED
+    if not listed or has_other_news:
+        return standing
+    if state.is_sheltered and not facts.present:
+        return replace(standing, status="to_warn", source="round", expires_at=None)
+    ends = [standing.expires_at, *(stay.lapses_at for stay in listed if not stay.has_lapsed)]
+    return replace(standing, expires_at=min(filter(None, ends), default=None))
 
 
 def count_evacuated(standing: Standing, facts: Facts) -> Standing:

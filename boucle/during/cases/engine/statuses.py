@@ -5,10 +5,12 @@ import re
 # A status with a gravity lasts until somebody who has seen it replaces it. A call for help outranks a reported death,
 # because a mistake the other way would stop a rescue.
 GRAVITY = {"help": 6, "missing": 5, "transport": 4, "refuses": 3, "deceased": 2, "hospital": 1}
-EMERGENCIES = ("help", "missing", "transport")
+RESCUES = ("help", "missing")
+EMERGENCIES = (*RESCUES, "transport")
 GRAVE = (*EMERGENCIES, "refuses")
 ENDED_BY_ARRIVAL = ("missing", "transport", "refuses")  # one may reach a shelter and still need help
 CASUALTIES = ("deceased", "hospital")
+UNCONFIRMED = ("to_warn", "warned")
 OUT = ("left", "arrived")
 SAFE = (*OUT, "well")
 SELF_DECLARED = ("self", "sms")

@@ -34,6 +34,7 @@ class Proposal:
     shelter_id: int | None = None
     refuge_id: int | None = None  # a shelter of the town that approval opens
     kept_streets: list[str] = field(default_factory=list)  # of a return: those that stay under the order
+    lifted_ids: list[int] = field(default_factory=list)  # of a return: the lesser orders that end with it
 
     def serialize(self) -> dict[str, Any]:
         return asdict(self)
@@ -121,13 +122,23 @@ def list_exclusions(alert: PublicAlert, proposal: Proposal) -> list[evacuations.
     return list(map(evacuations.describe_zone, others))
 
 
-def add_stay_steps(texts: list[dict[str, Any]], order: Zone, kept_streets: Sequence[str]) -> list[dict[str, Any]]:
+def list_overtaken(order: Zone) -> list[Zone]:
+    """Return the room's lesser orders in force whose whole area this evacuation holds."""
+    if not order.is_evacuation:
+        return []
+    area = zone_areas.build_zone_area(order)
+    lesser = order.room.zones.filter(kind__in=(ZoneKind.CONFINED, ZoneKind.READY), ended_at=None)
+    return [each for each in lesser if area.covers(zone_areas.build_zone_area(each))]
+
+
+def add_stay_steps(texts: list[dict[str, Any]], order: Zone, proposal: Proposal) -> list[dict[str, Any]]:
     """Those who go home may find another order there, to stay in, so the return says it."""
     released = Zone(room=order.room)
-    released.set_stretches(split_streets(order, kept_streets)[1])
+    released.set_stretches(split_streets(order, proposal.kept_streets)[1])
     released.geometry = order.geometry
     released.is_drawn = order.is_drawn
-    staying = _list_overlapping(order.room, released, ZoneKind.CONFINED)
+    confined = _list_overlapping(order.room, released, ZoneKind.CONFINED)
+    staying = [each for each in confined if each.pk not in proposal.lifted_ids]
     if not (order.is_evacuation and staying):
         return texts
     where = ", ".join(each.where for each in staying)
@@ -158,16 +169,18 @@ def list_outcome(alert: PublicAlert, proposal: Proposal) -> list[Zone]:
         given.uid = zone.uid if zone else given.uid
         return [given]
     assert zone is not None
+    lifted = [each for each in list_overtaken(zone) if each.pk in proposal.lifted_ids]
     ended = copy(zone)
-    ended.ended_at = clock.now()
+    for each in (*lifted, ended):
+        each.ended_at = clock.now()
     if not proposal.kept_streets:
-        return [ended]
+        return [ended, *lifted]
     kept = copy(zone)
     stretches = split_streets(zone, proposal.kept_streets)
     kept.set_stretches(stretches[0])
     ended.set_stretches(stretches[1])
     ended.uid = ids.uuid7()
-    return [ended, kept]
+    return [ended, kept, *lifted]
 
 
 def _list_overlapping(room: Room, zone: Zone, kind: ZoneKind) -> list[Zone]:

@@ -300,7 +300,7 @@ def merge(
     shown += [LocalizedOrder((each,)) for each in unannounced if each.concerns(place)]
     shown += others
     if any(each.is_evacuation for each in shown):
-        shown = [replace(each, is_beside_evacuation=True) for each in shown]
+        shown = [replace(each, is_beside_evacuation=True) for each in shown if not _holds_nobody(each, in_force)]
     elif any(each.zone.is_evacuation for each in in_force):  # shown elsewhere, it may still hold a house at the border
         shown = [replace(each, is_beside_evacuation=bool(each.alert and each.alert.exclusions)) for each in shown]
     return sorted(shown, key=lambda each: not each.is_evacuation)
@@ -340,6 +340,14 @@ def summarize_names(names: Sequence[str], limit: int) -> str:
         return listed
     text = ngettext("%(names)s and %(count)d other street", "%(names)s and %(count)d other streets", more)
     return text % {"names": listed, "count": more}
+
+
+def _holds_nobody(shown: LocalizedOrder | display.LocalizedAlert, in_force: Sequence[Order]) -> bool:
+    """Return whether it is a lesser order whose whole area must leave."""
+    if shown.is_evacuation or not isinstance(shown, LocalizedOrder):
+        return False
+    evacuated = [each.area for each in in_force if each.zone.is_evacuation]
+    return all(any(area.covers(order.area) for area in evacuated) for order in shown.orders)
 
 
 def _is_overtaken(alert: PublicAlert, orders: Iterable[Order]) -> bool:

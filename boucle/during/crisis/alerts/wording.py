@@ -76,7 +76,9 @@ class Wording:
         places: dict[str, list[str]] = {}  # by instruction, as several orders may give the same
         for order in answer.possible:
             instruction = self._get_words(order, language).instruction
-            places.setdefault(instruction, []).extend(_list_places(order, homes, language))
+            graver = [place for named in places.values() for place in named]
+            if own := [each for each in _list_places(order, homes, language) if each not in graver]:
+                places.setdefault(instruction, []).extend(own)
         lines = _list_conditions(places, language)
         short_lines = _list_conditions({each: _shorten(named, language) for each, named in places.items()}, language)
         words = [self._get_words(each, language) for each in answer.orders]

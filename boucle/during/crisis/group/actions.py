@@ -255,7 +255,7 @@ def _move(item: Item, room: Room, user: User) -> Item:
     else:
         needs_actions.move_need(need=item, situation=room.situation, user=user)
         if declaration := Declaration.objects.filter(need=item).first():
-            return new_cases.list_declaration(declaration=declaration, situation=room.situation, user=user)
+            return new_cases.add_declaration(declaration=declaration, situation=room.situation, user=user)
         mentions.follow_transfer(rows=Case.objects.filter(needs=item), situation=room.situation)
     return item
 

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import Any
 
 from django.db.models import Case as Switch
 from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Sum, When
@@ -31,11 +31,6 @@ REPORT_COLUMNS = STATE_COLUMNS | {"deceased": _("Deaths"), "hospital": _("Injure
 REPORT_COLUMNS |= PLACE_COLUMNS
 
 
-class Cell(NamedTuple):
-    value: int | None  # None: nothing was recorded
-    qualifier: Any = ""  # see `figures.qualify`
-
-
 @dataclass
 class Counts:
     """The figures of one commune, or of all. A count is None where nothing was recorded."""
@@ -50,7 +45,7 @@ class Counts:
     news_at: datetime | None = None
 
     @property
-    def cells(self) -> list[Cell]:
+    def cells(self) -> list[int | None]:
         return [self.get_cell(name) for name in BOARD_COLUMNS]
 
     @property
@@ -91,11 +86,11 @@ class Counts:
             return self._if_listed(self.tally.evacuated)
         return max(self.declared, self.tally.evacuated)
 
-    def get_cell(self, column: str) -> Cell:
+    def get_cell(self, column: str) -> int | None:
         if column in STATE_COLUMNS:
-            state = CaseState(column)
-            return Cell(self._if_listed(self.tally.states[state]), figures.qualify_state(self.tally, state))
-        return Cell(getattr(self, column), figures.qualify_status(self.tally, column))
+            return self._if_listed(self.tally.states[CaseState(column)])
+        count: int | None = getattr(self, column)
+        return count
 
     def _if_listed(self, count: int) -> int | None:
         return count if self.has_list else None

@@ -10,7 +10,8 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases import engine as cases_engine
 from boucle.during.cases import queries as cases_queries
-from boucle.during.cases.models import Case
+from boucle.during.cases.enums import CaseOrigin
+from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.models import Signal, Transfer
 from boucle.during.crisis.models.transfers import Item
@@ -107,9 +108,10 @@ def list_held_by_group(place: Territory) -> list[Item]:
         Q(situation__closed_at=None) | cases_queries.IN_EMERGENCY,  # which outlasts its crisis
         situation__in=Situation.objects.public().filter(territory__in=groups),
         continued_as=None,
-        key__startswith="self:",
-        status__in=cases_engine.GRAVE,
+        origin=CaseOrigin.SELF,
     )
+    feared = StatusUpdate.objects.filter(is_unread=True, is_flagged=True).values("case")
+    cases = cases.filter(Q(status__in=cases_engine.GRAVE) | Q(pk__in=feared))
     return [*signals.distinct(), *needs, *(each for each in cases if _may_live_in(each, place))]
 
 

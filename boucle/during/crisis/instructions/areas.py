@@ -65,6 +65,13 @@ class ZoneArea(Area):
             return other.overlaps(self)
         return bool(self.outline.intersects(other.outline))
 
+    def covers(self, other: "ZoneArea") -> bool:
+        """Return whether it surely holds all of another area."""
+        if not self.is_drawn:
+            return not other.is_drawn and not list_uncovered(other.stretches, by=self.stretches)
+        is_placed = other.shape is not None and all(each.is_in_base for each in other.stretches)
+        return is_placed and bool(self.outline.covers(other.shape))
+
 
 def build_zone_area(zone: Zone) -> ZoneArea:
     shape = shapes.load_shape(zone.geometry) if zone.geometry else None

@@ -64,7 +64,7 @@ class Orders:
     """The orders of a place. Those that ended before `returns_since` only make their streets known."""
 
     def __init__(self, orders: Iterable[Order], *, returns_since: datetime) -> None:
-        self.all = sorted(orders, key=lambda each: each.ended_at or each.started_at, reverse=True)
+        self.all = sorted(orders, key=lambda each: (each.ended_at or each.started_at, -_rank(each)), reverse=True)
         in_force = (each for each in self.all if each.ended_at is None)
         self.in_force = sorted(in_force, key=_rank)
         self.ended = [each for each in self.all if each.ended_at and each.ended_at > returns_since]

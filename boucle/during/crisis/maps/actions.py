@@ -12,7 +12,7 @@ from boucle.during.crisis.maps import follow_up
 from boucle.during.crisis.maps.drafts import ZoneDraft, build_zone
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Room, Zone
-from boucle.during.crisis.orders.actions import returns, roll
+from boucle.during.crisis.orders.actions import occupants, returns, roll
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.signals.actions import verification
 from boucle.during.crisis.signals.notices import actions as notices_actions
@@ -51,7 +51,7 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
         invalidate_pages(room.situation)  # an alert may say that this road has reopened
         if zone.kind == ZoneKind.ROAD:
             evidence.add_task_evidence(situation_id=room.pk, act=Act.ROAD, text=zone.title, name=draft.where)
-        roll.list_cases(zone=zone)
+        roll.add_cases(zone=zone)
         if not (is_public and can_be_published(zone)):
             entries.create_entry(room=room, draft=entries.EntryDraft(zone.title), user=user, role=role)
     if is_public and can_be_published(zone):
@@ -110,6 +110,8 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
         entries.create_entry(room=zone.room, draft=entries.EntryDraft(text, is_follow_up=True), user=user, role=role)
     zone.ended_at = clock.now()
     zone.save(update_fields=["ended_at"])
+    if zone.kind == ZoneKind.EVACUATED:
+        occupants.refresh_stays(zone.room)
     invalidate_pages(zone.room.situation)  # an alert may name it, even if it has no notice
     if zone.is_order:
         events.order_ended.send(Zone, zone=zone, user=user)

@@ -33,6 +33,7 @@ class Shelter(Addressed):
     link_key = models.CharField(max_length=64, blank=True)  # the secret in the check-in link; empty if there is no link
     opened_at = models.DateTimeField()
     closed_at = models.DateTimeField(null=True, blank=True)
+    confirmed_at = models.DateTimeField(null=True, blank=True)  # when its desk last said that its register is right
     form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
 
     # Set by `with_orders`.

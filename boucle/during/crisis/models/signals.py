@@ -5,7 +5,7 @@ from functools import cached_property
 from django.conf import settings
 from django.db import models
 from django.db.models import Q
-from django.utils.translation import gettext
+from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.cases.models import Case
@@ -149,6 +149,10 @@ class Message(Addressed):
     read_at = models.DateTimeField(null=True, blank=True)  # first read by a member; null in older messages
     # True if the author or a detector says that somebody may be in danger.
     is_urgent = models.BooleanField(default=False)
+    is_guessed = models.BooleanField(default=False)  # only a detector says so
+    # Who and how many its form said that it is about, if no case holds them.
+    name = models.CharField(max_length=160, blank=True)
+    size = models.PositiveIntegerField(null=True, blank=True)
 
     class Meta:
         ordering = ["-said_at", "-id"]
@@ -163,6 +167,16 @@ class Message(Addressed):
             models.Index(fields=["copies"], condition=Q(copies__isnull=False), name="message_copy"),
             models.Index(fields=["case"], condition=Q(case__isnull=False), name="message_case"),
         ]
+
+    @property
+    def declares_danger(self) -> bool:
+        return self.is_urgent and not self.is_guessed
+
+    @property
+    def concerned(self) -> str:
+        """Its `name` and `size`, for display."""
+        size = ngettext("%(count)d person", "%(count)d people", self.size) % {"count": self.size} if self.size else ""
+        return ", ".join(filter(None, [self.name, size]))
 
     @property
     def is_dispatch(self) -> bool:

@@ -21,7 +21,7 @@ from boucle.foundation.open_items.models import Item
 CHUNK_SIZE = 500  # records in memory; thousands are late after a rush
 ICONS = {"signal": "inbox", "task": "list-checks", "log_entry": "scroll-text", "alert": "megaphone", "shelter": "house"}
 ICONS |= {"need": "hand-helping", "welfare_call": "phone", "alert_calls": "phone", "commitment": "truck"}
-ICONS |= {"party": "user-round", "evacuation": "door-open", "transfer": "forward"}
+ICONS |= {"party": "user-round", "case_note": "message-circle", "evacuation": "door-open", "transfer": "forward"}
 
 
 @dataclass(frozen=True)

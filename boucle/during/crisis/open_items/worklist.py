@@ -177,7 +177,8 @@ def _add_household(row: RankedItem, case: Case | None) -> RankedItem:
         return row
     row = replace(row, is_to_rescue=case.state == CaseState.RESCUE)
     is_readable = case.situation.territory_id == row.item.territory_id
-    if row.item.person or row.kind == "party" or not (case.name and is_readable):
+    is_named = row.item.person is not None and row.kind != "signal"  # a signal names only its sender
+    if is_named or row.kind == "party" or not (case.name and is_readable):
         return row
     return replace(row, item=replace(row.item, person=build_person(case, row.item.title)))
 

@@ -214,6 +214,13 @@ class ReturnForm(forms.Form):
     streets = forms.MultipleChoiceField(
         label=gettext_lazy("Streets for which the order ends"), widget=forms.CheckboxSelectMultiple
     )
+    lifted = forms.TypedMultipleChoiceField(
+        label=gettext_lazy("Also lift"),
+        help_text=gettext_lazy("Otherwise, those who go home are given this order."),
+        coerce=int,
+        required=False,
+        widget=forms.CheckboxSelectMultiple,
+    )
 
     def __init__(self, *args: Any, zone: Zone, can_split: bool, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -224,6 +231,16 @@ class ReturnForm(forms.Form):
         field.initial = zone.streets
         if zone.is_drawn or len(zone.streets) < 2 or not can_split:
             del self.fields["streets"]
+        self._offer_overtaken(proposals.list_overtaken(zone) if can_split else [])
+
+    def _offer_overtaken(self, orders: list[Zone]) -> None:
+        """An order for another hazard is not ticked, because that danger may remain."""
+        field = self.fields["lifted"]
+        assert isinstance(field, forms.MultipleChoiceField)
+        field.choices = [(each.pk, each.title) for each in orders]
+        field.initial = [each.pk for each in orders if each.hazard == self.zone.hazard]
+        if not orders:
+            del self.fields["lifted"]
 
     def list_kept_streets(self) -> list[str]:
         """A street that was added since the page was opened is not ticked, and so stays under the order."""

@@ -204,7 +204,8 @@ def end_order(request: HttpRequest, ctx: RoomContext, zone_id: int) -> HttpRespo
         if follows is None:
             maps_actions.end_zone(zone=zone, user=ctx.user, role=ctx.role)
             return reverse("crisis:people", args=[ctx.room.pk])
-        draft = replace(publication.build_cancel_draft(follows, form.list_kept_streets()), uid=data["form_key"])
+        draft = publication.build_cancel_draft(follows, form.list_kept_streets(), data.get("lifted", ()))
+        draft = replace(draft, uid=data["form_key"])
         alert = publication.create_alert(room=ctx.room, user=ctx.user, draft=draft, follows=follows, is_end=True)
         return reverse("crisis:alert", args=[ctx.room.pk, alert.pk])
 

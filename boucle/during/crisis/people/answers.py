@@ -13,7 +13,6 @@ from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.crisis.enums import MessageCategory
 from boucle.during.crisis.models import Message
 from boucle.during.crisis.people.actions.new_cases import CaseDraft
-from boucle.foundation.core import text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.images import EncodedImage
 from boucle.foundation.core.languages import site_gettext, site_language
@@ -67,6 +66,7 @@ class Answers:
 
     @cached_property
     def is_alarming(self) -> bool:
+        """Whether staff must be rung. Only the answer sets a status."""
         return self.what == What.DANGER or (bool(self.note) and detector.may_be_in_danger(self.note))
 
     @property
@@ -91,7 +91,7 @@ class Answers:
 
     def choose_status(self, *, must_leave: bool) -> str:
         if self.what not in STATUSES:
-            return CaseStatus.HELP if self.is_alarming else ""
+            return ""
         at_home, ordered = STATUSES[self.what]
         return self.status or (ordered if must_leave else at_home)
 
@@ -100,49 +100,19 @@ class Answers:
         status = self.choose_status(must_leave=must_leave)
         if not self.is_only_a_case:
             return Report(source=StatusSource.SIGNAL, status=status)
+        speaker = site_gettext("Said by a third party.") if self.is_own is False else ""
         return Report(
             source=source,
             status=status,
             place=self.whereabouts,
             note=self.note,
-            details=f"{self.details} {self._describe_speaker()}".strip(),
-            may_wait=self.what == What.TRANSPORT and not (must_leave or self.status or self.is_alarming),
+            details=f"{self.details} {speaker}".strip(),
+            callback="" if self.is_own else self.phone,
+            may_wait=self.what == What.TRANSPORT and not (must_leave or self.status),
         )
 
     @site_language()
-    def write_message(self, *, with_people: bool) -> str:
-        """`with_people`: no case holds who and how many they are."""
+    def write_message(self) -> str:
+        """Return the text of the message or request: their words, or else the answer that they chose."""
         label = str(What(self.what).label) if self.what else site_gettext("No details given")
-        lines = [self.note or label, self.details]
-        if with_people and self.name:
-            lines.append(site_gettext("Concerns: %(name)s") % {"name": self.name})
-        if with_people and self.size:
-            lines.append(site_gettext("Number of people: %(size)d") % {"size": self.size})
-        return fit(Message, "text", "\n".join(filter(None, lines)))
-
-    def _describe_speaker(self) -> str:
-        sentences = [site_gettext("Said by a third party.")] if self.is_own is False else []
-        if self.phone and not self.is_own:
-            sentences.append(site_gettext("Number to call back: %(phone)s") % {"phone": self.phone})
-        return " ".join(sentences)
-
-
-def find_callback(note: str) -> str:
-    """Return the number to call back that `Answers.build_report` put at the end of a note, if any."""
-    label = site_gettext("Number to call back: %(phone)s").partition("%")[0]
-    _before, found, phone = note.rpartition(label)
-    return phone if found else ""
-
-
-def split_message(words: str) -> dict[str, str]:
-    """The reverse of `Answers.write_message`: return the form's `text`, and any `name` and `size`."""
-    labels = {
-        "size": site_gettext("Number of people: %(size)d").partition("%")[0],
-        "name": site_gettext("Concerns: %(name)s").partition("%")[0],
-    }
-    lines = words.splitlines()
-    found = {}
-    for name, label in labels.items():
-        if lines and text.clean_line(lines[-1]).startswith(text.clean_line(label)):
-            found[name] = lines.pop().partition(":")[2].strip()
-    return found | {"text": "\n".join(each for each in lines if each != site_gettext("No details given"))}
+        return fit(Message, "text", "\n".join(filter(None, [self.note or label, self.details])))

@@ -23,10 +23,11 @@ from boucle.during.crisis.shelters.queries import list_available, select_confine
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.callees import read_case, select_callees
 from boucle.during.mutual_aid.queries.needs import select_open_needs
-from boucle.foundation.core import params, person_names, phones
+from boucle.foundation.core import person_names, phones
 from boucle.foundation.core.person_names import Name
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.queries import match_granting
 
@@ -43,7 +44,7 @@ def describe_calls(case: Case) -> dict[str, Any]:
     has_left = case.kind == CaseKind.PERSON and case.evacuated > 0
     must_leave = answer.instruction == Instruction.LEAVE
     order = answer.order.zone if answer.order and must_leave and not has_left else None
-    languages = _list_languages(case, calls)
+    languages = _list_languages(case.situation, case, calls)
     plain = dict.fromkeys(call.alert for call in calls if get_zone(call.alert) is None)
     awaits_order = any(call.alert not in plain for call in calls)
     to_read = [each for each in plain if not (must_leave and says_to_stay(each))]
@@ -71,6 +72,16 @@ def describe_calls(case: Case) -> dict[str, Any]:
     }
 
 
+def write_instruction(case: Case, situation: Situation) -> str:
+    """Return in a sentence or two what a household must do, unless it has left. The case need not be saved."""
+    orders = instructions_queries.load_orders(situation, has_alerts=True)
+    answer = instructions_queries.decide_case(case, orders)
+    if not answer.orders or case.evacuated or case.status in engine.GRAVITY:
+        return ""
+    [message] = _write_answer(case, answer, _list_languages(situation, case, [])[-1:])
+    return " ".join(message.sentences[: len(message.lines)])
+
+
 def _describe_obstacles(case: Case) -> dict[str, Any]:
     """Return the deaths and unfit homes of a case's household, and the shelter that it may not leave."""
     confined = select_confined_cases(case.situation.room)
@@ -83,13 +94,12 @@ def _describe_obstacles(case: Case) -> dict[str, Any]:
     }
 
 
-def _list_languages(case: Case, calls: list[AlertCall]) -> list[str]:
+def _list_languages(situation: Situation, case: Case, calls: list[AlertCall]) -> list[str]:
     """Return the site's language, then those that the household chose."""
-    main = phrases.list_languages(case.situation.territory.country)[0][0]
+    main = phrases.list_languages(situation.territory.country)[0][0]
     chosen = [call.subscriber.language for call in calls]
-    if case.origin == "subscriber":
-        own = AlertSubscriber.objects.filter(pk=params.parse_int(case.key.removeprefix("subscriber:"), 0))
-        chosen += own.values_list("language", flat=True)
+    if case.subscriber_id:
+        chosen += AlertSubscriber.objects.filter(pk=case.subscriber_id).values_list("language", flat=True)
     return list(dict.fromkeys([main, *chosen]))
 
 

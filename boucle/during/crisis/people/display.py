@@ -31,7 +31,7 @@ PLAIN_STATUSES = (CaseStatus.HELP, CaseStatus.TRANSPORT, CaseStatus.TO_WARN)  # 
 TONES = {
     CaseState.RESCUE: "danger",
     CaseState.TRANSPORT: "warning",
-    CaseState.NO_NEWS: "warning",
+    CaseState.TO_CONFIRM: "warning",
     CaseState.STAYS: "warning",
     CaseState.CASUALTY: "info",
     CaseState.SAFE: "success",

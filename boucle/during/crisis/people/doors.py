@@ -12,7 +12,7 @@ from django.db.models.functions import Coalesce
 from django.utils.text import Truncator
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseOrigin, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message
@@ -36,6 +36,11 @@ class Door:
     words: list[tuple[datetime, str]] = field(default_factory=list)  # what was reported, oldest first
     # The base lacks this house, so it has no case of its own to mark: `row` is only its first household.
     is_unlisted: bool = False
+
+    @property
+    def is_street(self) -> bool:
+        """Whether it stands for a whole street, whose houses no address base gives."""
+        return self.row.case.origin == CaseOrigin.ADDRESS and not self.row.case.number
 
     @property
     def unnamed(self) -> list[Case]:
@@ -165,7 +170,9 @@ def _group(cases: Sequence[Case]) -> list[Door]:
 
 
 def _name_with_unit(case: Case) -> str:
-    return ", ".join(filter(None, [case.name, display.describe_within_house(case.location)]))
+    """Name those who are still to be found at home, rather than those who are in a shelter."""
+    names = queries.list_absent_names(case) or [case.name]
+    return ", ".join(filter(None, [*names, display.describe_within_house(case.location)]))
 
 
 def _load_words(case_ids: set[int]) -> dict[int, list[tuple[datetime, str]]]:

@@ -6,12 +6,22 @@ from typing import Any
 
 from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
+from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.during.cases.enums import UNSETTLED, CaseState, CaseStatus
 from boucle.during.cases.tally import Tally
 from boucle.during.crisis.people.display import TONES, format_share
 from boucle.foundation.core import clock
+
+DOUBT_LABELS = {
+    "possible_danger": gettext_lazy("Possible dangers, counted apart"),
+    "unknown_size": gettext_lazy("Households of unknown size, counted as one person"),
+    "repeated": gettext_lazy("People perhaps counted twice"),
+    "in_doubt": gettext_lazy("Said to be safe, but to confirm because perhaps listed twice"),
+    "perhaps_outside": gettext_lazy("Still at home, but perhaps outside the zone"),
+    "shared": gettext_lazy("People also counted in another crisis"),
+    "unsure": gettext_lazy("Addresses to check, counted apart"),
+}
 
 
 @dataclass(frozen=True)
@@ -22,7 +32,6 @@ class KeyFigure:
     url: str
     note: str = ""
     tone: str = ""
-    qualifier: Any = ""  # see `qualify`
 
 
 def build_state_figures(tally: Tally, url: str) -> dict[CaseState, KeyFigure]:
@@ -36,48 +45,16 @@ def build_state_figures(tally: Tally, url: str) -> dict[CaseState, KeyFigure]:
             total=None,
             label=state.label,
             url=f"{url}?show={state}",
-            note=join_notes(_format_repeated(tally.count_state_repeated(state)), *notes.get(state, ())),
+            note=join_notes(*notes.get(state, ())),
             tone=TONES[state] if count else "",
-            qualifier=qualify_state(tally, state),
         )
         for state, count in tally.states.items()
     }
 
 
-def qualify(*, is_at_least: bool, repeated: int) -> Any:
-    """Return the lazy word for how sure a figure is. One that may count somebody twice is no minimum."""
-    if repeated:
-        return pgettext_lazy("figure", "about")
-    return gettext_lazy("at least") if is_at_least else ""
-
-
-def qualify_state(tally: Tally, state: CaseState) -> Any:
-    return qualify(is_at_least=tally.is_state_at_least(state), repeated=tally.count_state_repeated(state))
-
-
-def qualify_status(tally: Tally, status: str) -> Any:
-    return qualify(is_at_least=tally.is_at_least(status), repeated=tally.count_repeated(status))
-
-
-def qualify_total(tally: Tally) -> Any:
-    return qualify(is_at_least=bool(tally.uncounted), repeated=tally.repeated)
-
-
-def format_count(count: int, qualifier: Any) -> str:
-    return f"{qualifier} {count}".strip()
-
-
-def format_state(tally: Tally, state: CaseState) -> str:
-    return format_count(tally.states[state], qualify_state(tally, state))
-
-
-def format_total(tally: Tally) -> str:
-    return format_count(tally.total, qualify_total(tally))
-
-
 def describe_states(tally: Tally, states: tuple[CaseState, ...]) -> str:
     """Give these states on one line, apart from the empty ones."""
-    return join_notes(*(format_share(each.label, format_state(tally, each)) for each in states if tally.states[each]))
+    return join_notes(*(format_share(each.label, tally.states[each]) for each in states if tally.states[each]))
 
 
 def describe_unsettled(tally: Tally) -> str:
@@ -90,20 +67,23 @@ def describe_safe(tally: Tally) -> str:
     """Say how many people are safe, and how far that can be trusted."""
     if not tally.total:
         return ""
-    counts = {"safe": format_state(tally, CaseState.SAFE), "total": format_total(tally)}
+    counts = {"safe": tally.safe, "total": tally.total}
     count = tally.self_declared
     declared = _fill(ngettext("%(count)d unconfirmed", "%(count)d unconfirmed", count), count)
     return join_notes(_("%(safe)s safe out of %(total)s") % counts, declared, _format_age(tally.oldest_at))
 
 
-def describe_doubt(tally: Tally) -> str:
-    """Say who may be counted twice, on this list or with another crisis's."""
-    unsure = _("Said to be safe, but perhaps listed twice, and so counted as without news: %(count)d")
-    return join_notes(
-        _fill(_("People perhaps counted twice: %(count)d"), tally.repeated),
-        _fill(unsure, tally.in_doubt),
-        _fill(_("People also counted in another crisis: %(count)d"), tally.shared),
-    )
+def list_doubts(tally: Tally, possible_dangers: int = 0) -> dict[str, tuple[Any, int]]:
+    """Return, by name, the label and the count of all that keeps the six figures from being exact."""
+    counts = {"possible_danger": possible_dangers, "unknown_size": tally.unknown_sizes, "repeated": tally.repeated}
+    counts |= {"in_doubt": tally.in_doubt, "perhaps_outside": tally.perhaps_outside}
+    counts |= {"shared": tally.shared, "unsure": tally.unsure}
+    return {name: (DOUBT_LABELS[name], count) for name, count in counts.items() if count}
+
+
+def describe_doubt(tally: Tally, possible_dangers: int = 0) -> str:
+    """Give `list_doubts` on one line, which pages show once, beside the figures."""
+    return join_notes(*(format_share(*each) for each in list_doubts(tally, possible_dangers).values()))
 
 
 def join_notes(*notes: str) -> str:
@@ -119,22 +99,17 @@ def _list_notes(tally: Tally) -> dict[CaseState, list[str]]:
             _format_rows(tally.rows[CaseState.RESCUE]),
         ],
         CaseState.TRANSPORT: [_format_rows(tally.rows[CaseState.TRANSPORT])],
-        CaseState.NO_NEWS: [
+        CaseState.TO_CONFIRM: [
             _fill(ngettext("and %(count)d door to check", "and %(count)d doors to check", doors), doors),
         ],
         CaseState.CASUALTY: [_fill(ngettext("%(count)d of them dead", "%(count)d of them dead", deceased), deceased)],
-        CaseState.SAFE: [_("out of %(total)s") % {"total": format_total(tally)}] if tally.total else [],
+        CaseState.SAFE: [_("out of %(total)s") % {"total": tally.total}] if tally.total else [],
     }
 
 
 def _format_missing(tally: Tally) -> str:
     count = tally.count(CaseStatus.MISSING)
     return _fill(ngettext("%(count)d of them missing", "%(count)d of them missing", count), count)
-
-
-def _format_repeated(count: int) -> str:
-    """A duplicate may be in either of two states, so their counts may add up to more than the total."""
-    return _fill(_("up to %(count)d of them perhaps listed twice"), count)
 
 
 def _format_rows(count: int) -> str:

@@ -1,15 +1,17 @@
-"""The open items of the list of people: each case in difficulty, and each evacuation that is not finished."""
+"""The open items of the list of people: cases in difficulty, notes to read, and unfinished evacuations."""
 
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import Count, Exists, OuterRef, Q, Subquery
+from django.db.models import Count, Exists, F, OuterRef, Q, Subquery
+from django.db.models.functions import Coalesce
 from django.urls import reverse
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.enums import MESSAGE, MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import MUST_BE_FOUND, CaseKind, CaseOrigin, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Message, Zone
@@ -22,11 +24,13 @@ from boucle.foundation.situations.models import Situation
 MAX_IDLE = timedelta(minutes=30)  # of an evacuation in which nobody is marked
 REFUSAL_DELAY = timedelta(hours=2)  # before somebody must go back
 LIFT_DELAY = timedelta(minutes=15)  # to read a request for transport where nobody has to leave
+READ_WITHIN = timedelta(minutes=15)  # a resident's note that seems calm
+AUTHOR_DELAY = timedelta(minutes=5)  # left to staff to say whether their own note describes a danger
+MAX_TITLE = 200
 IS_WAITING = Q(merged_into=None) & (
     Q(instruction__in=MUST_BE_FOUND, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
     | Q(queries.IS_TO_NOTIFY, instruction=Instruction.RETURN)
 )
-ECHOES = (StatusSource.SIGNAL, StatusSource.REQUEST)
 NEXT_STEPS: dict[str, Any] = {
     CaseStatus.HELP: gettext_lazy("send help"),
     CaseStatus.MISSING: gettext_lazy("search for this person"),
@@ -36,7 +40,7 @@ NEXT_STEPS: dict[str, Any] = {
 
 
 def list_kinds() -> list[Kind]:
-    return [_declare_cases(), _declare_questions(), _declare_evacuations()]
+    return [_declare_cases(), _declare_notes(), _declare_questions(), _declare_evacuations()]
 
 
 def _declare_cases() -> Kind:
@@ -96,7 +100,7 @@ def _build_case(case: Any) -> Facts:
         situation_id=case.situation,
         commune_id=None if case.commune == case.territory else case.commune,
         case_id=case.pk,
-        part=Part.ECHO if case.source in ECHOES else Part.STATUS,
+        part=Part.STATUS,
         tab=Tab.ONGOING if case.taken_until else Tab.WAITING,
         since=since,
         due_at=None if is_due_at_once else due_at,
@@ -161,9 +165,62 @@ def _join_title(*parts: str) -> str:
     return " · ".join(filter(None, parts))
 
 
+def _declare_notes() -> Kind:
+    is_followed = Q(case__situation__closed_at=None) | Q(is_flagged=True) | Q(at__gt=F("case__situation__closed_at"))
+    return Kind(
+        name="case_note",
+        label=gettext_lazy("Notes to read"),
+        records=StatusUpdate.objects.select_related("case"),
+        is_open=Q(is_followed, is_unread=True),
+        columns=name_columns(
+            "at is_flagged user team",
+            situation="case__situation",
+            territory="case__situation__territory",
+            commune="case__territory",
+            household=Coalesce("case__merged_into", "case"),
+        ),
+        build=_build_note,
+        describe=_describe_note,
+        watches=[
+            Watch(StatusUpdate),
+            Watch(Case, "case", changing="merged_into situation territory"),
+            Watch(Situation, "case__situation", changing="closed_at territory"),
+        ],
+    )
+
+
+def _build_note(note: Any) -> Facts:
+    """A possible danger rings at once, unless its own author is being asked about it."""
+    delay = READ_WITHIN
+    if note.is_flagged:
+        delay = AUTHOR_DELAY if note.user or note.team else timedelta()
+    return Facts(
+        territory_id=note.territory,
+        situation_id=note.situation,
+        commune_id=None if note.commune == note.territory else note.commune,
+        case_id=note.household,
+        since=note.at,
+        due_at=note.at + delay if delay else None,
+        attend_at=[note.at + delay],
+        is_urgent=note.is_flagged,
+        is_guessed=note.is_flagged,
+        urgent_rank=Rank.POSSIBLE_DANGER,
+    )
+
+
+def _describe_note(note: StatusUpdate) -> Words:
+    return Words(
+        title=Truncator(note.note).chars(MAX_TITLE),
+        discreet_title=_("Entry no. %(number)s") % {"number": note.case.root_id},
+        status=_("unread") if note.source == StatusSource.SELF else _("is somebody in danger?"),
+        url=reverse("crisis:party", args=[note.case.situation_id, note.case.root_id]),
+        is_assignable=False,
+    )
+
+
 def _declare_questions() -> Kind:
     """An alarming SMS is left out, because its urgent signal asks the same question."""
-    is_doubtful = Q(similar_to__isnull=False, key__startswith=f"{MESSAGE}:sms:", size=0, merged_into=None)
+    is_doubtful = Q(similar_to__isnull=False, origin=CaseOrigin.SMS, size=0, merged_into=None)
     asked = Message.objects.filter(case=OuterRef("pk"))
     return Kind(
         name="shared_phone",

@@ -44,7 +44,7 @@ def search_mentions(situation: Situation, typed: str, user: User, shown: Sequenc
 
 def _iter_messages(crises: list[Situation], wanted: Query) -> Iterator[Mention]:
     messages = Message.objects.filter(room__situation__in=crises, origin__in=DIRECT_ORIGINS).order_by()
-    columns = ("said_at", "text", "room", "signal", "contact__name", "contact__phone")
+    columns = ("said_at", "text", "room", "signal", "name", "contact__name", "contact__phone")
     for at, words, room, signal, *sender in messages.values_list(*columns):
         if wanted.is_named_in("\n".join(filter(None, [words, *sender]))):
             yield Mention(at, words, reverse("crisis:signal", args=[room, signal]))

@@ -61,7 +61,7 @@ def list_needs(row: Row) -> list[str]:
     notes = queries.select_history(case).exclude(note="").exclude(source__in=ELSEWHERE).values_list("note", flat=True)
     size = ngettext("%(count)d person", "%(count)d people", case.headcount) % {"count": case.headcount}
     is_group = case.headcount > 1 and not case.counts
-    return list(dict.fromkeys([*([size] if is_group else []), *remarks, *notes[:MAX_NOTES]]))
+    return list(dict.fromkeys([*([size] if is_group else []), *_name_absent(case), *remarks, *notes[:MAX_NOTES]]))
 
 
 def build_rows(cases: list[Case]) -> list[Row]:
@@ -69,7 +69,7 @@ def build_rows(cases: list[Case]) -> list[Row]:
     ids = [case.pk for case in cases]
     rows = Case.objects.filter(Q(pk__in=ids) | Q(merged_into__in=ids))
     explained = rows.annotate(reason=Switch(When(status__in=engine.GRAVE, then=_select_reason())))
-    texts = defaultdict[int, list[str]](list)
+    texts = defaultdict(list, {case.pk: _name_absent(case) for case in cases})
     for pk, root_id, reason, remarks in explained.values_list("pk", "merged_into", "reason", "remarks"):
         lines = texts[root_id or pk]
         lines.insert(0, reason or "")
@@ -77,8 +77,13 @@ def build_rows(cases: list[Case]) -> list[Row]:
     return [Row(case, " · ".join(filter(None, dict.fromkeys(texts[case.pk])))) for case in cases]
 
 
+def _name_absent(case: Case) -> list[str]:
+    names = queries.list_absent_names(case)
+    return [_("Not at the shelter: %(names)s") % {"names": ", ".join(names)}] if names else []
+
+
 def _select_reason() -> Coalesce:
-    """Of two notes at the same moment, the first is a person's, and the second is the detector's."""
+    """Select the note that came with the status, or else the latest open message."""
     updates = StatusUpdate.objects.filter(case=OuterRef("pk"), at=OuterRef("status_at")).exclude(note="")
     notes = updates.exclude(source=StatusSource.ORDER).order_by("pk").values("note")
     messages = Message.objects.filter(case=OuterRef("pk"), signal__ended_at=None).exclude(origin=Origin.LOG)

@@ -1,7 +1,7 @@
 """Compute and store a situation report's figures. Each figure links to a page that lists what it counts."""
 
 import math
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -23,9 +23,15 @@ from boucle.during.crisis.enums import EntryKind, MessageCategory, Priority, Top
 from boucle.during.crisis.group import queries as group_queries
 from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.models import Room, SituationReport
-from boucle.during.crisis.open_items.queries import RESPONSES, count_emergencies, count_open, list_open_items
+from boucle.during.crisis.open_items.queries import (
+    RESPONSES,
+    count_emergencies,
+    count_open,
+    count_possible_dangers,
+    list_open_items,
+)
 from boucle.during.crisis.open_items.scope import ScopedCount, join_counts
-from boucle.during.crisis.people.figures import qualify_state, qualify_status, qualify_total
+from boucle.during.crisis.people.figures import list_doubts
 from boucle.during.crisis.reports import people
 from boucle.during.crisis.signals import queue
 from boucle.foundation.accounts.models import User
@@ -33,6 +39,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
 
@@ -144,46 +151,25 @@ def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
     return _build_figure("people.evacuated", _("People evacuated"), count, page, qualifier)
 
 
-def _list_state_cells(tally: cases_tally.Tally) -> dict[str, tuple[Any, group_queries.Cell]]:
-    """Return, by name, the label and the count of the listed people, and of the six states that add up to them."""
-    apart = (
-        {"unsure": (_("Addresses to check, counted apart"), group_queries.Cell(tally.unsure))} if tally.unsure else {}
-    )
-    if not tally.total:
-        return apart
-    cells: dict[str, tuple[Any, group_queries.Cell]] = {
-        "listed": (_("People listed"), group_queries.Cell(tally.total, qualify_total(tally)))
-    }
-    for state, count in tally.states.items():
-        cells[state.value] = (state.label, group_queries.Cell(count, qualify_state(tally, state)))
-    if tally.in_doubt:
-        cells["in_doubt"] = (
-            _("Of those without news, perhaps safe and listed twice"),
-            group_queries.Cell(tally.in_doubt),
-        )
-    if tally.repeated:
-        cells["repeated"] = (_("Of those listed, perhaps counted twice"), group_queries.Cell(tally.repeated))
-    if tally.shared:
-        cells["shared"] = (_("Of those listed, also counted in another crisis"), group_queries.Cell(tally.shared))
-    return cells | apart
+def _list_state_cells(tally: cases_tally.Tally, crises: Sequence[Situation]) -> dict[str, tuple[Any, int | None]]:
+    """Return, by name, the label and the count of the listed people, of their six states, and of what is in doubt."""
+    cells: dict[str, tuple[Any, int | None]] = {}
+    if tally.total:
+        cells["listed"] = (_("People listed"), tally.total)
+        cells |= {state.value: (state.label, count) for state, count in tally.states.items()}
+    return cells | list_doubts(tally, count_possible_dangers(*crises))
 
 
 def _build_tally_figures(room: Room) -> Iterator[Figure]:
     """Yield the six states, the official counts, and how old the good news is."""
     tally = cases_tally.count_cases(room.situation)
     page = reverse("crisis:people", args=[room.pk])
-    for name, (label, cell) in _list_state_cells(tally).items():
+    for name, (label, count) in _list_state_cells(tally, [room.situation]).items():
         address = f"{page}?show={name}" if name in CaseState.values else page
-        yield _build_figure(f"people.{name}", label, cell.value, address, cell.qualifier)
+        yield _build_figure(f"people.{name}", label, count, address)
     for name, label in CASUALTY_LABELS.items():
         address = f"{page}?show={STATES[name]}"
-        yield _build_figure(
-            f"people.{name}",
-            label,
-            tally.count(name) if tally.has_list else None,
-            address,
-            qualify_status(tally, name),
-        )
+        yield _build_figure(f"people.{name}", label, tally.count(name) if tally.has_list else None, address)
     if tally.addresses:
         yield _build_figure("people.addresses", _("Doors to check"), tally.open_addresses, page)
     if tally.self_declared:
@@ -216,12 +202,9 @@ def _build_event_figures(room: Room, event: group_queries.Event) -> Iterator[Fig
         "emergencies": (_("Open emergencies"), total.emergencies),
         "unmet": (_("Unmet needs (open requests)"), people.count_event_requests(event)),
     }
-    cells = _list_state_cells(total.tally)
-    for name, (label, value) in values.items():
-        cells[name] = (label, group_queries.Cell(value, qualify_status(total.tally, name)))
-    for name, (label, cell) in cells.items():
+    for name, (label, count) in (_list_state_cells(total.tally, event.crises) | values).items():
         scoped = format_lazy(_("{label}, all communes"), label=label)
-        yield _build_figure(f"people.{name}", scoped, cell.value, page, cell.qualifier)
+        yield _build_figure(f"people.{name}", scoped, count, page)
     if event.doubts:
         yield _build_figure("people.doubts", _("Possible duplicates, not settled yet"), event.doubts, page)
 
@@ -238,8 +221,7 @@ def _build_commune_figures(room: Room, event: group_queries.Event) -> Iterator[F
         elif row.place == event.total.place:
             label = _("Commune not known")
         for column in group_queries.REPORT_COLUMNS:
-            cell = row.get_cell(column)
-            yield _build_figure(f"{COMMUNES}.{code}.{column}", label, cell.value, page, cell.qualifier)
+            yield _build_figure(f"{COMMUNES}.{code}.{column}", label, row.get_cell(column), page)
     for place in [*(row.place for row in event.communes if not row.has_news), *event.silent]:
         yield _build_figure(f"{COMMUNES}.{place.code}.silent", place.name, None, page)
 

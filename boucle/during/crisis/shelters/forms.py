@@ -94,7 +94,7 @@ class HouseholdForm(AddressForm, CountryPhoneForm, PickForm):
         label=gettext_lazy("Phone"), max_length=60, required=False, widget=forms.TelInput(attrs=NO_AUTOCOMPLETE)
     )
     address = AddressField(
-        label=gettext_lazy("Home address"),
+        label=gettext_lazy("Home address, or campsite"),
         max_length=200,
         required=False,
         widget=forms.TextInput(attrs=NO_AUTOCOMPLETE),
@@ -109,7 +109,7 @@ class HouseholdForm(AddressForm, CountryPhoneForm, PickForm):
 
     @property
     def has_details(self) -> bool:
-        return any(self[name].value() for name in ("phone", "address", "needs", "is_urgent"))
+        return any(self[name].value() for name in ("phone", "needs", "is_urgent"))
 
     def build_draft(self) -> HouseholdDraft:
         data = {each.name: self.cleaned_data[each.name] for each in fields(HouseholdDraft)}

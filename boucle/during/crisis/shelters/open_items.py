@@ -1,17 +1,18 @@
 """The open items of shelters: those in use, and the needs noted in their registers."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, Subquery
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.crisis.models import Shelter, Stay
+from boucle.during.crisis.models import Shelter, Stay, Zone
+from boucle.during.crisis.shelters import use
 from boucle.during.crisis.shelters.queries import HAS_UNMET_NEEDS, IS_IN_USE, format_occupancy
-from boucle.foundation.core.open_items import Words
+from boucle.foundation.core.open_items import Words, if_past
 from boucle.foundation.open_items.enums import Tab
 from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
@@ -29,21 +30,43 @@ def _declare_shelters() -> Kind:
     return Kind(
         name="shelter",
         label=gettext_lazy("Shelters in use"),
-        records=Shelter.objects.annotate(has_needs=Exists(needy), has_doubts=Exists(doubtful)),
+        records=Shelter.objects.annotate(has_needs=Exists(needy), has_doubts=Exists(doubtful), **_name_use_columns()),
         is_open=IS_IN_USE,
-        columns=name_columns("room opened_at closed_at", territory="room__situation__territory"),
-        build=lambda shelter: Facts(
-            territory_id=shelter.territory,
-            situation_id=shelter.room,
-            tab=Tab.WAITING if shelter.closed_at else Tab.ONGOING,
-            since=shelter.opened_at,
-            attend_at=[shelter.closed_at],
-            is_urgent=shelter.closed_at is not None,
-            is_danger=False,
+        columns=name_columns(
+            "room opened_at closed_at confirmed_at", territory="room__situation__territory", **_name_use_columns()
         ),
+        build=_build_shelter,
         describe=_describe_shelter,
-        watches=[Watch(Shelter), Watch(Situation, "room", changing="territory")],
+        watches=[
+            Watch(Shelter),
+            Watch(Stay, field="shelter", changing="left_at"),
+            Watch(Zone, "room", field="room"),
+            Watch(Situation, "room", changing="closed_at territory"),
+        ],
     )
+
+
+def _name_use_columns() -> dict[str, Any]:
+    present = Stay.objects.filter(shelter=OuterRef("pk"), left_at=None).order_by("arrived_at")
+    return use.name_columns() | {"oldest_at": Subquery(present.values("arrived_at")[:1])}
+
+
+def _build_shelter(shelter: Any) -> Facts:
+    return Facts(
+        territory_id=shelter.territory,
+        situation_id=shelter.room,
+        tab=Tab.WAITING if shelter.closed_at else Tab.ONGOING,
+        since=shelter.opened_at,
+        attend_at=[shelter.closed_at or _find_question_time(shelter)],
+        is_urgent=shelter.closed_at is not None,
+        is_danger=False,
+    )
+
+
+def _find_question_time(shelter: Any) -> datetime | None:
+    """Return when to ask whether those in its register are still there."""
+    lapses_at = shelter.oldest_at and use.find_lapse(shelter, shelter.oldest_at, shelter.confirmed_at)
+    return lapses_at - use.ASK_BEFORE if lapses_at else None
 
 
 def _describe_shelter(shelter: Any) -> Words:
@@ -53,7 +76,9 @@ def _describe_shelter(shelter: Any) -> Words:
         state = _("Shelter full")
     else:
         state = ""
-    question = _("reopen it, or record that they left?") if shelter.closed_at else ""
+    question = _("are they still there?") if if_past(_find_question_time(shelter)) else ""
+    if shelter.closed_at:
+        question = _("reopen it, or record that they left?")
     needs = _("unmet needs") if shelter.has_needs else ""
     doubts = _("a household may be counted twice") if shelter.has_doubts else ""
     return Words(

@@ -23,12 +23,13 @@ from boucle.before.town.models import Refuge
 from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine import matching
-from boucle.during.cases.enums import Instruction
+from boucle.during.cases.enums import CaseKind, CaseOrigin, Instruction
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Room, Shelter, Stay, Zone
 from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.shelters import use
 from boucle.during.crisis.shelters.exposure import HazardAreas
-from boucle.foundation.core import text
+from boucle.foundation.core import clock, text
 from boucle.foundation.core.person_names import build_name_key
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
@@ -207,6 +208,37 @@ def is_same_place(shelter: Shelter, refuge: Refuge) -> bool:
     return shelter.territory_id == refuge.town_id and build_name_key(shelter.name) == build_name_key(refuge.name)
 
 
+def has_wholly_arrived(case: Case) -> bool:
+    present = Stay.objects.filter(cases_queries.match_group(case, "case__"), is_superseded=False, left_at=None)
+    return case.kind != CaseKind.SITE and sum(present.values_list("size", flat=True)) >= case.headcount
+
+
+def select_still_sought(shelter: Shelter) -> QuerySet[Stay]:
+    """Select the households that checked in while they were to rescue, missing or staying, and are still said to be."""
+    present = shelter.households.filter(left_at=None, is_superseded=False, case__merged_into__isnull=False)
+    is_whole = Q(case__counts__isnull=True) & ~Q(case__merged_into__kind=CaseKind.SITE)
+    return present.filter(is_whole, case__status__in=engine.GRAVE, case__status_at__lte=F("arrived_at"))
+
+
+def must_confirm_register(shelter: Shelter) -> bool:
+    """Return whether to ask the desk if its people are still there: a stay is about to lapse, or its crisis is over."""
+    oldest = shelter.households.filter(left_at=None).annotate(**use.name_columns("shelter__")).order_by("arrived_at")
+    stay = oldest.first()
+    if stay is None:
+        return False
+    lapses_at = use.find_lapse(stay, stay.arrived_at, shelter.confirmed_at)
+    if lapses_at and lapses_at - use.ASK_BEFORE <= clock.now():
+        return True
+    later = find_later_crisis(shelter.room.situation)
+    return later is not None and max(filter(None, [stay.arrived_at, shelter.confirmed_at])) < later.activated_at
+
+
+def find_later_crisis(situation: Situation) -> Situation | None:
+    """Return the newest open crisis, if it began after this one had closed."""
+    newest = cases_queries.select_overlapping(situation).order_by("pk").last() if situation.closed_at else None
+    return newest if newest and situation.closed_at and newest.activated_at >= situation.closed_at else None
+
+
 def list_alternatives(shelter: Shelter) -> list[Shelter]:
     """Return the other open shelters outside every order, starting with those that have free places."""
     others = select_shelters(shelter.room).filter(~match_under_order(), closed_at=None).exclude(pk=shelter.pk)
@@ -237,7 +269,7 @@ def select_offered(situation: Situation, *, is_by_link: bool) -> QuerySet[Case]:
     current = Stay.objects.filter(is_superseded=False, case__isnull=False).values("case")
     is_part = Q(pk__in=current, size__lt=F("headcount"))
     known = cases_queries.select_known(situation).filter(cases_queries.IS_NAMED, continued_as=None)
-    offered = known.filter(Q(merged_into=None) | is_part).exclude(key__startswith="shelter:")
+    offered = known.filter(Q(merged_into=None) | is_part).exclude(origin=CaseOrigin.SHELTER)
     offered = offered.exclude(name="", phones="", address="")
     if not is_by_link:
         return offered

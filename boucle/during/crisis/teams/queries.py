@@ -61,7 +61,7 @@ def list_task_messages(task: Task) -> list[str]:
     messages = Message.objects.filter(signal__tasks=task, is_unread=False, copies=None).order_by("-is_urgent", "pk")
     if not task.is_open:
         return []
-    texts = list(messages.values_list("text", flat=True)[:MAX_TASK_MESSAGES])
+    texts = [f"{each.text}\n{each.concerned}".strip() for each in messages.defer("photo")[:MAX_TASK_MESSAGES]]
     sent_for = messages.filter(origin=Origin.LOG).values("case")  # a team sent from a case or from its request
     asked = select_open_needs().filter(Q(case__in=sent_for) | Q(case__merged_into__in=sent_for))
     texts += asked.filter(attention_at=None).values_list("contribution__text", flat=True)[:MAX_TASK_MESSAGES]

@@ -1,24 +1,29 @@
 """Show whom a signal, a request or a task is about, and the numbers to call them back. Ask how they are."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from django import template
 
 from boucle.during.cases import queries
-from boucle.during.cases.enums import MESSAGE, REQUEST
+from boucle.during.cases.enums import MENTIONS
 from boucle.during.cases.forms import OutcomeForm
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Room, Signal
+from boucle.during.crisis.enums import Origin
+from boucle.during.crisis.models import Message, Room, Signal
+from boucle.during.crisis.people import senders
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.people.actions.callbacks import load_and_log_callbacks
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.timeline import list_needs
 from boucle.during.crisis.signals import queries as signals_queries
+from boucle.during.crisis.signals.queue import MessageRow
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
 
@@ -45,7 +50,7 @@ def list_people(context: template.Context, item: Signal | Need) -> list[Person]:
     if not accounts_rules.can(user, Right.OPERATE, territory_id=situation.territory_id, theme_id=None):
         return []
     roots = Case.objects.filter(pk__in=[row.root_id for row in rows])
-    own = {row.root_id for row in rows if row.origin in (MESSAGE, REQUEST)}
+    own = {row.root_id for row in rows if row.origin in MENTIONS}
     people = [
         Person(
             row=Row(case),
@@ -58,6 +63,22 @@ def list_people(context: template.Context, item: Signal | Need) -> list[Person]:
     shown = [row.case for person in people for row in (person.row, *person.candidates)]
     access.log_access(situation=situation, cases=shown, user=user)
     return people
+
+
+@register.simple_tag(takes_context=True)
+def list_senders(context: template.Context, signal: Signal, rows: Sequence[MessageRow]) -> list[tuple[Message, Case]]:
+    """Return the known households behind the SMS whose subject nobody has named. The reading is logged."""
+    user = context["request"].user
+    situation = signal.room.situation
+    waiting = [row.message for row in rows if row.message.origin == Origin.SMS and row.message.case_id is None]
+    if not waiting or not accounts_rules.can(user, Right.OPERATE, territory_id=situation.territory_id, theme_id=None):
+        return []
+    latest = {each.author: each for each in sorted(waiting, key=lambda each: each.pk)}
+    found = [(message, case) for message in latest.values() for case in senders.list_senders(message)]
+    access.log_access(situation=situation, cases=[case for _message, case in found if case.pk], user=user)
+    contacts = [message.contact for message, _case in found if message.contact]
+    lifecycle_actions.log_contact_access(contacts=contacts, reader=user)
+    return found
 
 
 @register.simple_tag(takes_context=True)

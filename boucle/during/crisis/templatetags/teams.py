@@ -1,5 +1,6 @@
 """“Send a team”, as it appears on a case, a signal and a request for help."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cache
 from typing import Any
@@ -12,7 +13,7 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Room, Signal
+from boucle.during.crisis.models import Message, Room, Signal
 from boucle.during.crisis.teams import queries
 from boucle.during.crisis.teams.forms import SendTeamForm, SendToPlaceForm
 from boucle.during.mutual_aid.models import Need
@@ -55,14 +56,20 @@ def send_team_fields(room: Room, form: SendTeamForm) -> dict[str, Any]:
 
 
 @register.simple_tag
-def build_signal_form(signal: Signal, tasks: list[Task], typed: dict[str, Any] | None) -> SendTeamForm:
+def build_signal_form(
+    signal: Signal, tasks: list[Task], typed: dict[str, Any] | None, senders: Sequence[tuple[Message, Case]]
+) -> SendTeamForm:
     """Prefill the form with what was `typed` before an error, or with the task that a team declined."""
     declined = next((task.title for task in tasks if task.is_open and task.is_refused), "")
     usual = _("Respond to signal %(number)s (%(topic)s)") % {"number": signal.pk, "topic": signal.get_topic_display()}
     initial = dict(typed or {})
     initial["title"] = initial.get("title") or declined or usual
     form_class = SendTeamForm if signal.place else SendToPlaceForm
-    return form_class(initial=initial, auto_id="t-%s")
+    form = form_class(initial=initial, auto_id="t-%s")
+    if len(senders) == 1 and not (signal.place or initial.get("place")):
+        form.initial["place"] = senders[0][1].full_address
+        form.fields["place"].help_text = _("The sender’s home. Change it if the message is about somebody else.")
+    return form
 
 
 def _check_case(user: accounts_queries.AnyUser, situation: Situation, case_id: int, suffix: str) -> Sending:

@@ -5,9 +5,11 @@ from typing import Any
 from django import template
 from django.urls import reverse
 
+from boucle.during.cases.tally import Tally
 from boucle.during.crisis.models import Room, Zone
 from boucle.during.crisis.people import figures
 from boucle.during.crisis.people.actions import access
+from boucle.during.crisis.workspace import key_figures
 from boucle.foundation.situations.models import Situation
 
 register = template.Library()
@@ -18,7 +20,17 @@ MAX_ROWS = 8
 def unaccounted(context: template.Context, situation: Situation, zone: Zone | None = None) -> dict[str, Any]:
     request = context["request"]
     found = access.load_and_log_unaccounted(situation=situation, user=request.user, zone=zone, limit=MAX_ROWS)
-    states = {} if zone else figures.build_state_figures(found.tally, reverse("crisis:people", args=[situation.pk]))
-    room = Room(pk=situation.pk)
-    shown = {"figures": list(states.values()), "doubt": figures.describe_doubt(found.tally)}
-    return {"found": found, **shown, "room": room, "zone": zone, "request": request}
+    shown = {} if zone else _describe_states(situation, found.tally)
+    return {"found": found, **shown, "room": Room(pk=situation.pk), "zone": zone, "request": request}
+
+
+def _describe_states(situation: Situation, own: Tally) -> dict[str, Any]:
+    """Return the same figures as the overview: a group's are those of all its communes."""
+    event = key_figures.find_event(situation)
+    tally = event.total.tally if event else own
+    url = reverse("crisis:group_board" if event else "crisis:people", args=[situation.pk])
+    states = list(figures.build_state_figures(tally, url).values())
+    return {
+        "figures": key_figures.name_scope(states, url) if event else states,
+        "doubt": key_figures.describe_own_doubt(situation, event, tally),
+    }

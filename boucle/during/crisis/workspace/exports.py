@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
-from boucle.during.cases.enums import CaseState
 from boucle.during.cases.tally import Tally
 from boucle.during.crisis.models import LogEntry, Room
 from boucle.during.crisis.open_items import ranking
@@ -15,7 +14,7 @@ from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.people.unaccounted import Unaccounted
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.teams import queries as teams_queries
-from boucle.during.crisis.workspace import queries
+from boucle.during.crisis.workspace import key_figures, queries
 from boucle.during.crisis.workspace.briefing import Briefing, Line
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import formatting, viewer
@@ -40,7 +39,11 @@ def build_document(room: Room, handover: queries.Handover, briefing: Briefing, r
         f"{_('Handover')} · {room.situation.name}",
         [
             Part(
-                "", blocks=[*_list_figures(found.tally), Paragraph(_("Open: %(open)s.") % {"open": handover.summary})]
+                "",
+                blocks=[
+                    *_list_figures(room, found.tally),
+                    Paragraph(_("Open: %(open)s.") % {"open": handover.summary}),
+                ],
             ),
             *(part for part in sections if part.blocks),
             Part("", blocks=[signatures], is_unbroken=True),
@@ -54,11 +57,13 @@ def build_document(room: Room, handover: queries.Handover, briefing: Briefing, r
     )
 
 
-def _list_figures(tally: Tally) -> list[Boxes | Paragraph]:
+def _list_figures(room: Room, own: Tally) -> list[Boxes | Paragraph]:
+    event = key_figures.find_event(room.situation)
+    tally = event.total.tally if event else own
     if not tally.has_list:
         return []
-    boxes = Boxes([[(figures.format_state(tally, state), str(state.label)) for state in CaseState]])
-    notes = [figures.describe_safe(tally), figures.describe_doubt(tally)]
+    boxes = Boxes([[(str(count), str(state.label)) for state, count in tally.states.items()]])
+    notes = [figures.describe_safe(tally), key_figures.describe_own_doubt(room.situation, event, tally)]
     return [boxes, *(Paragraph(f"{note}.") for note in notes if note)]
 
 

@@ -15,6 +15,7 @@ from boucle.before.town.records.numbers import find_hall_number
 from boucle.commons.moderation.forms import CloseForm, IdSetField
 from boucle.during.crisis.alerts import initial_data
 from boucle.during.crisis.alerts.engine import phrases
+from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.open_items.duplicate_crises import select_mergeable
 from boucle.during.crisis.workspace.actions.closure import ClosingChoices
 from boucle.during.crisis.workspace.actions.start import CrisisDraft
@@ -57,9 +58,24 @@ class ClosingForm(CloseForm):
         }
         for name, rows in offered.items():
             self.fields[name] = IdSetField(required=False, choices=[(row.pk, "") for row in rows])
+        for shelter in inventory.shelters:
+            is_asked = str(shelter.pk) in self.data.get("asked_shelters", "").split()
+            self.fields[f"shelter_{shelter.pk}"] = _build_shelter_question(shelter, is_asked=is_asked)
+        self.shelters = inventory.shelters
+
+    @property
+    def shelter_questions(self) -> list[tuple[Shelter, forms.BoundField]]:
+        return [(each, self[f"shelter_{each.pk}"]) for each in self.shelters]
+
+    def clean(self) -> dict[str, Any]:
+        """Fold the answers into `close_shelters`, which the preview and the forms of earlier releases send."""
+        data = super().clean() or self.cleaned_data
+        closing = {each.pk for each in self.shelters if data.pop(f"shelter_{each.pk}", "") == "close"}
+        return data | {"close_shelters": frozenset({*data.get("close_shelters", ()), *closing})}
 
     def get_choices(self) -> ClosingChoices:
-        if not self.is_valid():
+        """An unanswered question does not lose what was ticked."""
+        if not self.is_bound or any(not name.startswith("shelter_") for name in self.errors):
             return ClosingChoices()
         return ClosingChoices(
             alert_ids=self.cleaned_data["end_alerts"],
@@ -71,6 +87,17 @@ class ClosingForm(CloseForm):
 
     def list_hidden_fields(self) -> list[tuple[str, str]]:
         return [(name, str(pk)) for name, ids in self.cleaned_data.items() if name != "step" for pk in sorted(ids)]
+
+
+def _build_shelter_question(shelter: Shelter, *, is_asked: bool) -> forms.ChoiceField:
+    """It has no default, because a shelter that is forgotten stays public, and its people count as safe."""
+    return forms.ChoiceField(
+        label=shelter.name,
+        choices=[("close", _("It closes now")), ("open", _("It stays open"))],
+        required=is_asked,
+        widget=forms.RadioSelect,
+        error_messages={"required": _("Say whether this shelter closes.")},
+    )
 
 
 class MergeForm(forms.Form):

@@ -15,14 +15,16 @@ from boucle.before.plans.models import Recipient
 from boucle.before.town.models import Refuge
 from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.enums import CaseState
-from boucle.during.crisis.group.queries import Event
+from boucle.during.crisis.group.queries import Event, list_commune_crises, load_event
 from boucle.during.crisis.models import Room
+from boucle.during.crisis.open_items.queries import count_possible_dangers
 from boucle.during.crisis.orders import destinations
 from boucle.during.crisis.people.figures import KeyFigure, build_state_figures, describe_doubt, join_notes
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.reports import people
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.mutual_aid.models import Campaign, RegisteredPerson
+from boucle.foundation.situations.models import Situation
 
 MAX_PREPARED_SHELTERS = 4
 
@@ -36,12 +38,20 @@ class FirstSteps:
         return bool(self.registered_count or self.refuges)
 
 
+def find_event(situation: Situation) -> Event | None:
+    """Return the event whose totals are a group's figures, if its communes have crises too."""
+    return load_event(situation) if list_commune_crises(situation) else None
+
+
 def describe_people(room: Room, event: Event | None) -> dict[str, Any]:
     """Return the overview's `figures`, and their `doubt`."""
-    if event:
-        return {"figures": list_event_figures(room, event), "doubt": event.total.doubt}
-    tally = cases_tally.count_cases(room.situation)
-    return {"figures": list_key_figures(room, tally), "doubt": describe_doubt(tally)}
+    tally = event.total.tally if event else cases_tally.count_cases(room.situation)
+    figures = list_event_figures(room, event) if event else list_key_figures(room, tally)
+    return {"figures": figures, "doubt": describe_own_doubt(room.situation, event, tally)}
+
+
+def describe_own_doubt(situation: Situation, event: Event | None, tally: cases_tally.Tally) -> str:
+    return describe_doubt(tally, count_possible_dangers(*(event.crises if event else [situation])))
 
 
 def list_event_figures(room: Room, event: Event) -> list[KeyFigure]:
@@ -49,7 +59,11 @@ def list_event_figures(room: Room, event: Event) -> list[KeyFigure]:
     url = reverse("crisis:group_board", args=[room.pk])
     sheltered = event.total.sheltered
     shelters = [] if sheltered is None else [KeyFigure(sheltered, None, _("people checked in at shelters"), url)]
-    figures = _list_state_figures(event.total.tally, url, shelters) or shelters
+    return name_scope(_list_state_figures(event.total.tally, url, shelters) or shelters, url)
+
+
+def name_scope(figures: list[KeyFigure], url: str) -> list[KeyFigure]:
+    """Say of a group's figures that they are those of all its communes, whose table is at `url`."""
     return [replace(each, url=url, note=join_notes(_("All communes"), each.note)) for each in figures]
 
 

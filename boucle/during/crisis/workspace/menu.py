@@ -128,7 +128,7 @@ SUBPAGES = {
     "crisis:people": {
         "crisis": (
             "add_party alert_calls declare door doors hosted_shelter_offers next_call offers party party_claim "
-            "party_correct party_link party_outside party_place unplaced "
+            "party_correct party_link party_note party_outside party_place unplaced "
             "party_request party_same party_split party_team "
             "party_unlink people_accesses round shelter_offers unaccounted"
         )

@@ -12,7 +12,6 @@ from django.db.models import Count, Q, prefetch_related_objects
 from django.utils.translation import gettext as _
 
 from boucle.during.cases.engine.visits import MAX_UNANSWERED, VISIT_DELAY
-from boucle.during.cases.enums import StatusSource
 from boucle.during.mutual_aid import events
 from boucle.during.mutual_aid.actions import flag_callee_as_urgent
 from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
@@ -292,15 +291,14 @@ def flag_sms_sender(*, message: IncomingSms, **kwargs: Any) -> bool:
     """
     if not detector.may_be_in_danger(message.text):
         return False
-    running = Callee.objects.filter(campaign__ended_at=None)
+    running = Callee.objects.filter(campaign__ended_at=None, case=None)  # a crisis reads the SMS of its own people
     ids = [
         pk
         for pk, numbers, country in running.values_list("pk", "phones", "campaign__territory__country")
         if any(phones.is_same_number(each, message.number, country) for each in numbers)
     ]
     for callee in running.filter(pk__in=ids):
-        if callee.case_id is None:
-            note = _("SMS received: %(text)s") % {"text": message.text}
-            callee.attempts.get_or_create(outcome=Outcome.EMERGENCY, note=note, at=message.received_at)
-        flag_callee_as_urgent(callee=callee, source=StatusSource.SMS)
+        note = _("SMS received: %(text)s") % {"text": message.text}
+        callee.attempts.get_or_create(outcome=Outcome.EMERGENCY, note=note, at=message.received_at)
+        flag_callee_as_urgent(callee=callee)
     return False

@@ -160,4 +160,4 @@ def _format_helper_name(match: Match) -> str:
 
 def _get_helper_name(match: Match) -> str:
     contact = identity.find_author_contact(match.offer.contribution)
-    return contact.name.strip("—") if contact else ""  # a dash is the placeholder for a missing name
+    return contact.name if contact else ""

@@ -122,6 +122,11 @@ class Need(models.Model):
         return self.stage in OPEN_STAGES and self.contribution.state != State.WITHDRAWN
 
     @property
+    def is_danger_declared(self) -> bool:
+        """A declaration from before the alarm was last lowered no longer counts."""
+        return bool(self.urgent_since and self.danger_declared_at and self.danger_declared_at >= self.urgent_since)
+
+    @property
     def is_urgent(self) -> bool:
         """Return whether the need is an unresolved emergency.
 

@@ -213,9 +213,7 @@ def _change_contact(need: Need, changes: dict[str, Any]) -> None:
         line = _("Contact details before a correction: %(details)s") % {"details": former}
         save_need_fields(need, danger_text=f"{line}\n\n{need.danger_text}")
     details = replace(details, **changes)
-    lifecycle_actions.save_contact(
-        contribution=need.contribution, purpose=Purpose.AUTHOR, details=details or replace(details, name="—")
-    )
+    lifecycle_actions.save_contact(contribution=need.contribution, purpose=Purpose.AUTHOR, details=details)
 
 
 def _create_need(

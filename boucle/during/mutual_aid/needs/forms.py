@@ -1,6 +1,5 @@
 """Forms of a need, for the requester and for staff on the phone."""
 
-from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
@@ -84,16 +83,13 @@ class HelpForm(PlaceForm):
 
     def contact(self) -> ContactDetails:
         form_data = self.cleaned_data
-        details = HomeDetails(
+        return HomeDetails(
             form_data["name"],
             form_data["email"],
             form_data["phone"],
             form_data["address"],
             self.location._replace(pin=None),
         )
-        # A contact without a name or phone is not stored. Add a placeholder name, so that an emergency keeps its
-        # address.
-        return details if details or not details.street else replace(details, name="—")
 
 
 def blur_coordinate(degrees: float | None) -> float | None:

@@ -94,7 +94,7 @@ def _rank_emergency(need: Any) -> Rank:
 
 
 def _is_danger_declared(need: Any) -> bool:
-    """A declaration from before the alarm was last lowered no longer counts."""
+    """As `Need.is_danger_declared`, for the item's columns."""
     return bool(need.urgent_since and need.danger_declared_at and need.danger_declared_at >= need.urgent_since)
 
 

@@ -39,6 +39,10 @@ class HomeDetails(ContactDetails):
 
     location: Address | None = field(default=None, compare=False, repr=False)
 
+    def __bool__(self) -> bool:
+        """An address is enough to send help."""
+        return bool(self.street) or super().__bool__()
+
 
 def compute_retention_date(contribution: Contribution | None) -> date:
     """Return the date until which a contact is kept.

@@ -26,7 +26,9 @@ ANSWER_BATCH = "answer:"
 ANSWER_EVERY, EMERGENCY_ANSWER_EVERY = timedelta(hours=12), timedelta(hours=1)
 
 
-def answer_sms(*, message: IncomingSms, territory: Territory, is_emergency: bool) -> tuple[str, OutgoingSms] | None:
+def answer_sms(
+    *, message: IncomingSms, territory: Territory, is_emergency: bool, instruction: str = ""
+) -> tuple[str, OutgoingSms] | None:
     """Tell a resident that their SMS arrived. Return the answer and its SMS, or None if they had one lately.
 
     Short codes and named senders are machines, and get no answer.
@@ -42,7 +44,9 @@ def answer_sms(*, message: IncomingSms, territory: Territory, is_emergency: bool
             if is_emergency
             else _("Automatic message. Your SMS arrived, but may not be read at once. In an emergency, %(call)s.")
         )
-    text = template % {"call": call}
+        if instruction:
+            template = _("%(instruction)s Automatic message: your SMS may not be read at once. In danger, %(call)s.")
+    text = template % {"call": call, "instruction": instruction}
     notified = notify(
         to=[Addressee(message.number)],
         key=f"{prefix}{message.pk}",

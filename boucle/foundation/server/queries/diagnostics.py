@@ -131,7 +131,8 @@ def _has_all_migrations() -> bool:
     for app in apps.get_app_configs():
         package = find_spec(str(MigrationLoader.migrations_module(app.label)[0]))
         folders = package.submodule_search_locations if package else None
-        if any((app.label, module.name) not in applied for module in iter_modules(folders or [])):
+        names = [module.name for module in iter_modules(folders or []) if not module.name.startswith("_")]
+        if any((app.label, name) not in applied for name in names):
             return False
     return True
 

@@ -27,6 +27,7 @@ from tests.during.crisis.reports.reports_helpers import read
 from tests.during.crisis.signals.attention_helpers import receive
 from tests.during.crisis.signals.contradictions_helpers import SEEN, publish_denial
 from tests.factories import rooms
+from tests.html_forms import submit
 
 
 @scenes.scene
@@ -153,8 +154,8 @@ def test_an_empty_shelter_counts_zero_and_closes_with_the_crisis(crew, mayor):
     shelter, situation = open_shelter(crew), crew.room.situation
     assert people.count_people(crew.room).sheltered == 0
     url = reverse("moderation:situation_close", args=["bron", situation.slug])
-    assert "close_shelters" in mayor.get(url).text
-    mayor.post(url, {"step": "close", "close_shelters": shelter.pk})
+    assert "Indiquez si ce centre d’accueil ferme" in submit(mayor, url, step="preview").text
+    submit(mayor, submit(mayor, url, step="preview", **{f"shelter_{shelter.pk}": "close"}), step="close")
     shelter.refresh_from_db()
     assert shelter.closed_at
 

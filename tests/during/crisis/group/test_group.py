@@ -276,6 +276,6 @@ def test_a_village_still_counts_the_resident_whom_its_group_takes_on(hosting):
 
 def test_a_site_that_the_group_and_its_commune_both_record_is_listed_once(hosting):
     for each in (hosting.group, hosting.bron):
-        site = Case(key="site:camping", kind=CaseKind.SITE, size=40, territory=each.place)
+        site = Case(origin="site", key="site:camping", kind=CaseKind.SITE, size=40, territory=each.place)
         listing.add_cases(situation=crisis(hosting.group), drafts=[site])
     assert Case.objects.count() == 1

@@ -151,7 +151,7 @@ def test_a_zone_calls_again_only_those_who_were_safe(client, crew):
     act(client, Zone.objects.get(), call=1)
     assert list_names(Campaign.objects.exclude(pk=first.pk).get().callees.all()) == ["Ana"]
     figure = client.get(reverse("crisis:board", args=[crew.room.pk])).context["figures"][0]
-    assert (figure.label, figure.count) == ("Sans nouvelles", len(people))
+    assert (figure.label, figure.count) == ("À confirmer", len(people))
 
 
 def test_a_named_street_matches_written_addresses_without_an_address_base(client, crew):

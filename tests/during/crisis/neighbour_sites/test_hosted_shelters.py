@@ -9,6 +9,7 @@ from django.urls import reverse
 from boucle.before.town.enums import Content
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases import tally
+from boucle.during.cases.enums import CaseOrigin
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import actions as maps_actions
@@ -48,7 +49,7 @@ def evacuate(room, town, street):
 
 def add_case(room, name, address):
     draft = new_cases.CaseDraft(kind="household", name=name, size=3, address=address)
-    return new_cases.add_row(situation=room.situation, draft=draft, key=f"staff:{name}")[0]
+    return new_cases.add_row(situation=room.situation, draft=draft, origin=CaseOrigin.STAFF, reference=name)[0]
 
 
 def test_the_host_keeps_the_register_and_the_commune_sees_its_people_arrive(valley):

@@ -93,11 +93,6 @@ def test_two_sources_that_disagree_keep_the_graver_status_and_show_both(crew, ma
     assert (find(crew, "Aimé").status, find(crew, "Aimé").rival) == ("left", "")
 
 
-def test_an_alarming_note_is_an_emergency_whatever_the_button(crew, mayor, evacuation):
-    say(mayor, find(crew, "Aimé"), "warned", note="Sa femme est inconsciente et ne respire plus", follow=True)
-    assert find(crew, "Aimé").status == "help"
-
-
 def test_a_site_is_counted_by_head_up_to_the_debrief(crew, mayor, evacuation):
     site, counts = find(crew, "Camping"), {"expected": 240, "left": 230, "arrived": 200, "missing": 2}
     assert mayor.post(url(site), counts | {"left": 239}).status_code == 422

@@ -182,7 +182,7 @@ def test_the_return_keeps_four_campers_and_the_unvisited_doors(crew, mayor):
     after = load_unaccounted(crew.room.situation, limit=9)
     assert (after.tally.open_people, after.doors) == (6, 3)
     rounds.start_round(room=crew.room, user=crew.mayor, is_for_all=True)
-    assert Row(find(crew, "Camping")).status == "Sans nouvelles\xa0: 4 · En sécurité\xa0: 236"
+    assert Row(find(crew, "Camping")).status == "À confirmer\xa0: 4 · En sécurité\xa0: 236"
     assert queries.search(crew.room.situation, "3 chemin de la Court").filter(kind="address").exists()
     situation = crew.room.situation
     for page in (
@@ -197,7 +197,7 @@ def test_those_who_stay_open_are_closed_by_news_or_by_a_reason(crew, mayor):
     zone = evacuate(crew)
     count_campers(mayor, crew, 236)
     order_return(mayor, zone)
-    assert (Row(find(crew, "Aimé")).label, Row(find(crew, "Félix")).label) == ("Sans nouvelles", "À transporter")
+    assert (Row(find(crew, "Aimé")).label, Row(find(crew, "Félix")).label) == ("À confirmer", "À transporter")
     count_campers(mayor, crew, 236, expected=236)
     say(mayor, find(crew, "Aimé"), "well")
     say(mayor, find(crew, "Ehpad"), "left")

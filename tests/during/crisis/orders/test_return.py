@@ -8,7 +8,7 @@ from boucle.during.cases.enums import CaseState, StatusSource
 from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.models import Shelter, Stay, Zone
 from boucle.during.crisis.orders.actions import returns
-from boucle.during.crisis.people import figures, timeline
+from boucle.during.crisis.people import timeline
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.queries import select_to_phone
 from tests import scenes
@@ -52,9 +52,9 @@ def read_status(crew, name):
 
 def test_those_who_refused_to_leave_still_count(crew, mayor, evacuation):
     say(mayor, find(crew, "3 Chemin"), "refuses")
-    before = figures.format_total(tally(crew))
+    before = tally(crew).total
     order_return(crew)
-    assert (figures.format_total(tally(crew)), tally(crew).states[CaseState.STAYS]) == (before, 1)
+    assert (tally(crew).total, tally(crew).states[CaseState.STAYS]) == (before, 1)
     say(mayor, find(crew, "3 Chemin"), "well")
     assert tally(crew).states[CaseState.STAYS] == 0
 
@@ -74,7 +74,7 @@ def test_a_relative_without_news_is_not_taken_for_their_own_word(crew, evacuatio
     declare(crew, "Aimé", "left")
     order_return(crew)
     declare(crew, "Aimé", "to_warn")
-    assert (find(crew, "Aimé").state, tally(crew).safe) == (CaseState.NO_NEWS, 0)
+    assert (find(crew, "Aimé").state, tally(crew).safe) == (CaseState.TO_CONFIRM, 0)
 
 
 def test_a_return_that_is_undone_keeps_the_self_declared_evacuated(crew, evacuation):

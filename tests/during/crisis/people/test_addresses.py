@@ -214,8 +214,8 @@ def test_a_call_for_transport_is_saved_before_its_address_is_questioned(crew, ma
 
 
 def test_a_request_for_help_is_saved_and_its_receipt_leads_to_the_question(crew, client):
-    url = f"/t/{crew.room.situation.territory.slug}/neighbours/ask/"
-    answers = {"text": "Du pain", "theme": "manger", "phone": "0639980077", "what": "need", "address": HOMES["Dan"]}
+    url = f"/t/{crew.room.situation.territory.slug}/evacuation/"
+    answers = {"what": "need", "text": "Du pain", "theme": "manger", "phone": "0639980077", "address": HOMES["Dan"]}
     receipt = submit(client, url, **answers)
     [link] = html.fromstring(receipt.text).xpath("//a[.='Vérifier l’adresse']/@href")
     page = client.get(link)

@@ -98,11 +98,11 @@ def test_the_missing_do_not_read_as_further_people(crew, mayor):
     assert " ".join(figures.describe_unsettled(tally(crew)).split()) == "À secourir : 3, dont 3 disparus"
 
 
-def test_duplicates_in_two_states_are_given_as_upper_bounds(crew, mayor):
+def test_duplicates_in_two_states_are_mentioned_once(crew, mayor):
     add(mayor, crew, "Famille Petit", "help", size=2)
     add(mayor, crew, "Famille Petit", "transport", size=2)
     assert tally(crew).repeated == 2
-    assert read_main(get(mayor, crew, "board")).text.count("dont jusqu’à 2") == 2
+    assert read_main(get(mayor, crew, "board")).text.count("comptées deux fois : 2") == 1
 
 
 def test_an_address_stays_in_its_column_when_the_name_is_not_known(crew, mayor, odile):

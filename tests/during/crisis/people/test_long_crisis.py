@@ -145,11 +145,11 @@ def test_a_door_team_does_not_count_out_a_care_homes_last_residents(crew, mayor,
     assert tally(crew).evacuated == 38 and "38 sur 40" in Client().get(link).text
 
 
-def test_a_corrected_address_proposes_the_site_but_a_neighbours_does_not(crew, mayor, evacuation):
-    assert arrive_from(crew, "7 route de Grimaud", 5).similar_to is None
+def test_a_corrected_address_gives_the_site_but_a_neighbours_does_not(crew, mayor, evacuation):
+    assert arrive_from(crew, "7 route de Grimaud", 5).site is None
     draft = register.HouseholdDraft("Famille Morvan", 5, address="2 route de Grimaud")
     register.update_household(household=Stay.objects.get(), user=crew.mayor, draft=draft)
-    assert find(crew, "Morvan").similar_to == find(crew, "Camping")
+    assert find(crew, "Morvan").site == find(crew, "Camping")
 
 
 @pytest.mark.parametrize(

@@ -18,6 +18,7 @@ from boucle.during.crisis.people.actions import help_requests, mentions
 from boucle.during.crisis.signals.actions import membership
 from boucle.during.crisis.signals.reporting.actions import finish_withdrawals
 from boucle.during.crisis.teams.actions import members
+from boucle.during.mutual_aid.actions import flag_need_as_urgent
 from boucle.during.mutual_aid.matching.actions import erasure
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import ids
@@ -210,7 +211,7 @@ def test_a_request_lists_its_author_gets_a_team_and_takes_the_name_along_when_er
     button = read_main(mayor.get(staff_path(need))).get("link", "Envoyer une équipe")
     mayor.post(button["href"], {"title": "Aller voir", "to": "Secours"})
     task = Task.objects.get(title="Aller voir")
-    assert case.status == "help" and count_urgent(crew) == 1 and task.is_rescue
+    assert case.status == "to_warn" and count_urgent(crew) == 1 and task.is_rescue
     assert "Au secours" in mayor.get(reverse("tasks:task", args=[task.uid])).text
     answer(mayor, mayor.get(staff_path(need)), "hospital", "CHU", do="refer", service="SAMU")
     assert tally(crew).count("hospital") == 1 and count_urgent(crew) == 0 and not Task.objects.open().exists()
@@ -285,16 +286,15 @@ def test_an_urgent_request_ends_when_a_member_confirms_what_a_team_found(crew, m
         crew.room.situation.territory,
         is_news="1",
         what="need",
-        caller="own",
         text="Au secours, l’eau monte",
-        name="Ana Roy",
         address="7 rue Haute",
     )
+    flag_need_as_urgent(need=Need.objects.get(), text="Au secours, l’eau monte", is_declared=True)
     mentions.catch_up()
-    case = find(crew, "Ana Roy")
+    case = Case.objects.get(status="help")
     reports.record(case=case, report=reports.Report(source=StatusSource.DOOR, status="left", seen_at=case.status_at))
     assert count_urgent(crew) == 1
-    say(mayor, find(crew, "Ana Roy"), "left")
+    say(mayor, Case.objects.get(), "left")
     assert count_urgent(crew) == 0 and not Need.objects.get().is_open
 
 
@@ -353,7 +353,7 @@ def test_an_urgent_request_is_listed_before_those_that_wait(crew, monkeypatch):
         address="7 rue Haute",
     )
     mentions.catch_up()
-    assert list(Case.objects.values_list("name", "status")) == [("Ana Roy", "help")]
+    assert list(Case.objects.values_list("name", "status")) == [("Ana Roy", "to_warn")]
 
 
 def test_crises_of_two_communes_have_no_twins_to_join(crew, evacuation):

@@ -126,6 +126,7 @@ def test_what_the_laptop_adds_to_a_crisis_merged_meanwhile_joins_the_one_that_re
     renamed = change_on_laptop(Signal, rooms.signal(twin.room, "Arbre").pk, title="Arbre sur la voie")
     merge_into(mayor, twin, crew)
     late = Case.objects.create(
+        origin="self",
         territory=twin.room.situation.territory,
         situation=twin.room.situation,
         key="hand:1",

@@ -232,7 +232,8 @@ def test_a_stale_or_foreign_pick_is_ignored(crew, mayor):
 
 def test_without_scripts_the_next_page_asks_and_one_tap_settles(crew, mayor):
     page = mayor.post(desk(), {"name": "Ndiaye", "size": 3}, follow=True)
-    [(stay, offer)] = page.context["questions"]
+    [question] = page.context["questions"]
+    stay, offer = question.household, question.offer
     answer = {"do": "same", "household": stay.pk, "case": offer.id, "seen_at": offer.seen_at}
     assert "Même foyer" not in mayor.post(desk(), answer, follow=True).text
     assert find(crew, "Awa").status == "arrived" and "déjà répondu" in mayor.post(desk(), answer, follow=True).text
@@ -273,10 +274,12 @@ def test_adding_a_picked_household_lists_it_once_unless_the_news_is_of_only_some
     assert (Case.objects.get(pk=offer.id).status, tally(crew).total, tally(crew).safe) == (expected, total, safe)
 
 
-def test_a_shelter_that_outlives_its_crisis_tells_the_next_one_who_is_in_it(crew, mayor):
+def test_a_shelter_that_outlives_its_crisis_tells_the_next_one_who_is_in_it_once_its_desk_confirms(crew, mayor):
     arrive(mayor, ask(mayor, "feraud")[0], 1)
     Situation.objects.update(closed_at=clock.now(), closed_by=crew.mayor)
     storm = actions.get_or_create_room(situations.situation(crew.room.situation.territory, name="Tempête")).situation
+    assert not queries.select_cases(storm)
+    submit(mayor, desk(), do="confirm")
     assert list(queries.select_cases(storm).values_list("name", "status")) == [("Aimé Feraud", "arrived")]
     assert stays.pass_on_occupants() == 0
     arrive(mayor, ask(mayor, "feraud")[0], 1, at=desk("École"))
@@ -285,7 +288,9 @@ def test_a_shelter_that_outlives_its_crisis_tells_the_next_one_who_is_in_it(crew
 
 def start_next_crisis(crew, name):
     Situation.objects.filter(closed_at=None).update(closed_at=clock.now(), closed_by=crew.mayor)
-    return actions.get_or_create_room(situations.situation(crew.room.situation.territory, name=name)).situation
+    later = actions.get_or_create_room(situations.situation(crew.room.situation.territory, name=name)).situation
+    submit(client_for(crew.mayor), desk(), do="confirm")
+    return later
 
 
 def test_a_dated_copy_that_the_laptop_brings_back_stays_in_its_closed_crisis(crew, mayor):

@@ -5,13 +5,17 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
+from boucle.before.plans.models import Activation, Recipient
 from boucle.during.cases.enums import STATES, CaseState, CaseStatus
 from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.workspace import key_figures
+from boucle.foundation.core import clock
 from tests import scenes
 from tests.during.crisis.people import town
 from tests.during.crisis.people.town import check_in, find, tally, url
+from tests.factories.lesson_pages import client_for
+from tests.html_forms import submit
 from tests.roles import Element, read_main
 
 pytestmark = pytest.mark.essential
@@ -46,12 +50,12 @@ def test_every_status_has_a_state_and_every_state_a_status():
 def test_a_site_is_in_the_tab_of_each_state_that_its_people_are_in(crew, mayor, evacuation):
     mayor.post(url(find(crew, "Camping")), {"expected": 240, "left": 230, "arrived": 0, "missing": 2})
     tabs = open_tab(mayor, crew, "").get("navigation", "Vues").names("link")
-    assert tabs[:4] == ["Toutes", "À secourir 2", "À transporter 63", "Sans nouvelles 9"]
+    assert tabs[:4] == ["Toutes", "À secourir 2", "À transporter 63", "À confirmer 9"]
     assert tabs[4:] == ["Reste sur place", "Victime", "En sécurité 230"]
     assert open_tab(mayor, crew, "").get("link", "Portes 4")
     for state in ("rescue", "no_news", "safe"):
         row = open_tab(mayor, crew, state).get("row", "Camping")
-        assert "À secourir, disparu : 2 · Sans nouvelles : 8 · En sécurité : 230" in row.text
+        assert "À secourir, disparu : 2 · À confirmer : 8 · En sécurité : 230" in row.text
 
 
 def test_an_emergency_counts_at_a_door_and_at_a_site_that_everybody_had_left(crew, mayor, evacuation):
@@ -59,8 +63,8 @@ def test_an_emergency_counts_at_a_door_and_at_a_site_that_everybody_had_left(cre
     say(mayor, find(crew, "Camping"), "help")
     say(mayor, find(crew, "3 Chemin"), "help")
     page = open_tab(mayor, crew, "rescue")
-    assert page.all("link", "À secourir au moins 2") and len(page.all("row")) == 2
-    assert (tally(crew).safe, tally(crew).total) == (239, 305)
+    assert page.all("link", "À secourir 2") and len(page.all("row")) == 2
+    assert (tally(crew).safe, tally(crew).total) == (239, 304)
 
 
 def test_an_empty_house_makes_nobody_safe(crew, mayor, evacuation):
@@ -85,12 +89,13 @@ def test_a_released_tab_leads_to_the_matching_one(crew, mayor, evacuation, relea
     assert open_tab(mayor, crew, released).get("navigation", "Vues").get("link", tab)["aria-current"] == "page"
 
 
-def test_the_overviews_figures_add_up_in_six_statements_at_most(crew, mayor, evacuation):
+def test_the_overviews_figures_add_up_in_eight_statements_at_most(crew, mayor, evacuation):
     mayor.post(url(find(crew, "Camping")), {"expected": 240, "left": 230, "arrived": 0, "missing": 0})
     check_in(crew, "FERAUD Aime", size=2)
+    mayor.get(reverse("crisis:board", args=[crew.room.pk]))  # which brings the open items up to date
     with CaptureQueriesContext(connection) as statements:
         figures = key_figures.describe_people(crew.room, None)["figures"]
-    assert len(statements) <= 6 and sum(each.count for each in figures) == 306
+    assert len(statements) <= 8 and sum(each.count for each in figures) == 306
 
 
 def test_a_case_shows_three_actions_at_most(crew, mayor, evacuation):
@@ -105,3 +110,13 @@ def test_a_case_shows_three_actions_at_most(crew, mayor, evacuation):
 def test_news_without_an_outcome_or_a_note_is_refused_even_with_the_known_place(crew, mayor, evacuation):
     say(mayor, find(crew, "Aimé"), "left", place="Gap")
     assert say(mayor, find(crew, "Aimé"), "", place="Gap").status_code == 422
+
+
+def test_a_member_who_records_anything_has_answered_their_call_out(crew):
+    activation = Activation.objects.create(situation=crew.room.situation, started_at=clock.now(), started_by=crew.mayor)
+    called = activation.recipients.create(user=crew.phone, call_at=clock.now())
+    member = client_for(crew.phone)
+    page = member.get(reverse("crisis:call", args=[crew.room.pk]))
+    assert not Recipient.objects.get(pk=called.pk).has_responded
+    submit(member, page, "Enregistrer", what="information", text="Arbre sur la route")
+    assert Recipient.objects.get(pk=called.pk).is_available

@@ -302,7 +302,7 @@ def test_the_first_screen_names_a_second_crisis_below_the_alert(crew):
     send(crew)
     another_room(crew)
     page = Client().get("/").text
-    assert page.index("Tempête", page.index("<main")) < page.index("/neighbours/ask/", page.index("<main"))
+    assert page.index("Tempête", page.index("<main")) < page.index("J’ai besoin d’aide", page.index("<main"))
 
 
 def test_a_registered_person_in_a_shelter_is_pointed_out_but_not_marked_safe(crew, mayor):

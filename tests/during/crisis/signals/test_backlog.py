@@ -10,6 +10,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
+from boucle.during.cases.enums import CaseOrigin
 from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.models import Message, Signal, SimilarityKey
 from boucle.during.crisis.people.actions import new_cases
@@ -198,8 +199,8 @@ def test_a_report_keeps_the_person_who_was_listed_while_it_was_compared(crew, mo
     def list_meanwhile(room, signal_ids):
         reports = find_matches(room, signal_ids)
         for message in Message.objects.all():
-            key = f"message:resident:{message.pk}"
-            message.case, _is_new = new_cases.add_row(situation=room.situation, draft=new_cases.UNNAMED, key=key)
+            source = {"origin": CaseOrigin.MESSAGE, "reference": f"resident:{message.pk}"}
+            message.case, _is_new = new_cases.add_row(situation=room.situation, draft=new_cases.UNNAMED, **source)
             message.save()
         return reports
 

@@ -19,7 +19,7 @@ from tests.foundation.sms.helpers import reply
 
 
 @pytest.mark.django_db
-def test_the_signal_has_their_address_and_their_welfare_call_becomes_an_emergency(gateway):
+def test_the_signal_has_their_address_and_rings_without_setting_their_status(gateway):
     crew = rooms.crew()
     shared = {"territory": crew.room.situation.territory, "user": crew.mayor}
     [row] = register_actions.import_people(
@@ -28,7 +28,8 @@ def test_the_signal_has_their_address_and_their_welfare_call_becomes_an_emergenc
     campaign = calls_actions.start_campaign(**shared, name="Crue", script="", people=[row.person])
     reply("je ne peux plus respirer")
     assert crew.room.messages.get().contact.name == "Jean Essai, 6 rue Haute"
-    assert campaign.callees.get().case.status == "help" and RegisterAccess.objects.filter(action="view").exists()
+    assert crew.room.signals.filter(urgency=2, is_guessed=True).exists()
+    assert campaign.callees.get().case.status == "to_warn" and RegisterAccess.objects.filter(action="view").exists()
 
 
 @pytest.mark.django_db

@@ -2,9 +2,11 @@
 
 from collections.abc import Collection
 from datetime import date, datetime, timedelta
+from typing import Any
 from uuid import UUID
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
@@ -17,7 +19,7 @@ from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Activation, Measure, Recipient, Scenario
 from boucle.commons.moderation.actions import situation as moderation_situation
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -173,8 +175,14 @@ def set_reached(*, recipient: Recipient, user: User, is_reached: bool) -> None:
 
 def mark_present(*, situation_id: int, user: User) -> None:
     """Mark a user who is working in the crisis room as reached, so that nobody is asked to phone them."""
-    unanswered = Recipient.objects.filter(activation__situation=situation_id, user=user, reached_at=None, answer="")
-    unanswered.update(reached_at=clock.now(), reached_by=user)
+    if ids := [pk for (pk,) in _list_unanswered(situation_id, user.pk)]:  # a read first, to spare the write lock
+        Recipient.objects.filter(pk__in=ids).update(reached_at=clock.now(), reached_by=user)
+
+
+@fast_select.cache_sql
+def _list_unanswered(situation_id: int, user_id: int) -> QuerySet[Any, Any]:
+    unanswered = Recipient.objects.filter(activation__situation=situation_id, reached_at=None, answer="")
+    return unanswered.filter(user=user_id).values_list("pk")
 
 
 @transaction.atomic

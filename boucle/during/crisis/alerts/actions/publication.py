@@ -29,6 +29,7 @@ from boucle.during.crisis.alerts import (
 from boucle.during.crisis.alerts.actions import outdated
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.proposals import Proposal
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.enums import (
     CapCertainty,
     CapMessageType,
@@ -163,6 +164,7 @@ def approve_alert(
     _validate_and_save(locked)
     approvers.cancel_approval_requests(locked.uid)
     events.alert_approved.send(PublicAlert, alert=locked, proposal=proposal, user=user, role=role)
+    dispatch.start_dispatch(locked)
     verification.reopen_contradicted_denials(locked)
     _log_publication(locked, user, role)
     if proposal is not None and proposal.kept_streets:
@@ -187,21 +189,24 @@ def cancel_alerts_of_order(*, zone: Zone, user: User, **kwargs: Any) -> None:
             cancel_alert(alert=alert, user=user, reason=site_gettext("The order has ended."))
 
 
-def build_cancel_draft(alert: PublicAlert, kept_streets: Sequence[str] = ()) -> AlertDraft:
-    """Return the standard end of an alert. That of an order may leave `kept_streets` under it."""
+def build_cancel_draft(
+    alert: PublicAlert, kept_streets: Sequence[str] = (), lifted_ids: Sequence[int] = ()
+) -> AlertDraft:
+    """Return the standard end of an alert. That of an order may leave `kept_streets` under it, or lift others."""
     order = queries.find_order(alert)
     kept = proposals.split_streets(order, kept_streets)[0] if order else []
     streets = [each for each in alert.list_stretches() if each not in kept]
     texts = initial_data.build_all_clear_texts(alert, [each.label for each in streets] if kept else ())
+    proposal = Proposal(order.kind, kept_streets=list(kept_streets), lifted_ids=list(lifted_ids)) if order else None
     return replace(
         _copy_draft(alert),
-        texts=proposals.add_stay_steps(texts, order, kept_streets) if order else texts,
+        texts=proposals.add_stay_steps(texts, order, proposal) if order and proposal else texts,
         expires_at=initial_data.compute_expiry(initial_data.ALL_CLEAR_HOURS),
         steps=[initial_data.get_end_step(order or alert.zone)],
         streets=streets,
         urgency=CapUrgency.PAST,
         is_silent=alert.is_silent and not order,
-        proposal=Proposal(order.kind, kept_streets=list(kept_streets)) if order else None,
+        proposal=proposal,
     )
 
 

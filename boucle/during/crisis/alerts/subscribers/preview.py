@@ -9,6 +9,7 @@ from decimal import Decimal
 from django.db.models import Q
 
 from boucle.during.cases import queries as cases_queries
+from boucle.during.cases.enums import CaseOrigin
 from boucle.during.crisis.alerts.subscribers import recipients
 from boucle.during.crisis.alerts.subscribers.audience import Audience
 from boucle.during.crisis.alerts.subscribers.households import Households, Sending
@@ -129,11 +130,11 @@ def _count_unsubscribed(households: Households, texted: set[str]) -> int:
     if alert is None or order.instruction != Instruction.LEAVE or order.ended_at:
         return 0
     named = cases_queries.select_cases(alert.room.situation).filter(cases_queries.IS_NAMED)
-    others = named.exclude(Q(key__startswith="subscriber:") | cases_queries.IS_REGISTERED)
+    others = named.exclude(Q(origin=CaseOrigin.SUBSCRIBER) | cases_queries.IS_REGISTERED)
     at_home = others.exclude(Q(phones="") | Q(address="", lat=None) | Q(instruction=Instruction.LEAVE))
     answers = (
         decide_case(each, households.announced.get_orders(each.territory_id))
-        for each in at_home.exclude(key__startswith="stay:")
+        for each in at_home.exclude(origin=CaseOrigin.STAY)
         if texted.isdisjoint(each.phones.splitlines())
     )
     return sum(each.is_inside(order.key) is not False for each in answers)

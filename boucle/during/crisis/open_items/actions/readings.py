@@ -13,6 +13,8 @@ from boucle.during.mutual_aid.models import Callee
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.open_items import OpenItem, Person
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.models import Contact
 
 
 def name_people(rows: list[RankedItem], reader: User) -> list[RankedItem]:
@@ -42,8 +44,13 @@ def _log_cases(cases: list[Case], reader: User) -> None:
         access.log_access(situation=situation, cases=own, user=reader)
 
 
+def _log_contacts(contacts: list[Contact], reader: User) -> None:
+    lifecycle_actions.log_contact_access(contacts=contacts, reader=reader)
+
+
 ACCESS_LOGS: dict[type, Callable[[list[Any], User], None]] = {
     Case: _log_cases,
+    Contact: _log_contacts,
     Recipient: activations.log_reading,
     Callee: register_actions.log_callees_read,
 }

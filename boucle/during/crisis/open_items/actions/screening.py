@@ -5,6 +5,8 @@ from datetime import timedelta
 from django.core.cache import cache
 from django.db import transaction
 
+from boucle.during.cases.actions import notes as case_notes
+from boucle.during.cases.models import StatusUpdate
 from boucle.during.crisis import actions
 from boucle.during.crisis.enums import MessageCategory
 from boucle.during.crisis.models import Message, Room
@@ -33,6 +35,8 @@ def screen_recent_texts() -> int:
     unread = Message.objects.filter(is_unread=True, is_urgent=False).order_by("-id").values_list("pk", "text")
     texts = list_recent_texts(clock.now() - MAX_AGE)
     texts += [(f"message:{pk}", text) for pk, text in unread[:MAX_MESSAGES]]
+    notes = StatusUpdate.objects.filter(is_unread=True, is_flagged=False).order_by("-id").values_list("pk", "note")
+    texts += [(f"update:{pk}", text) for pk, text in notes[:MAX_MESSAGES]]
     _screened.intersection_update(texts)
     batch = [each for each in texts if each not in _screened][:BATCH_SIZE]
     if not batch:
@@ -42,13 +46,20 @@ def screen_recent_texts() -> int:
         cache.set(FAILED_KEY, True, RETRY_AFTER)
         return 0
     for (key, _text), is_flagged in zip(batch, flags, strict=True):
-        kind, _colon, pk = key.partition(":")
-        if is_flagged and kind == "message":
-            _flag_message(int(pk))
-        elif is_flagged:
-            mutual_aid_actions.flag_danger_by_key(key)
+        if is_flagged:
+            _flag(key)
     _screened.update(batch)
     return len(batch)
+
+
+def _flag(key: str) -> None:
+    kind, _colon, pk = key.partition(":")
+    if kind == "message":
+        _flag_message(int(pk))
+    elif kind == "update":
+        case_notes.flag(note_id=int(pk))
+    else:
+        mutual_aid_actions.flag_danger_by_key(key)
 
 
 @transaction.atomic

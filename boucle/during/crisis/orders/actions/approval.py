@@ -14,6 +14,7 @@ from boucle.during.crisis import rules
 from boucle.during.crisis.alerts import proposals, queries
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.proposals import Proposal
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.enums import CapMessageType, ZoneKind
 from boucle.during.crisis.maps import actions as maps_actions
 from boucle.during.crisis.maps.drafts import ZoneDraft, build_zone
@@ -65,6 +66,10 @@ def restore_announced_orders(*, room: Room) -> None:
 def _end_order(alert: PublicAlert, proposal: Proposal, user: User, role: str) -> None:
     zone = alert.zone
     assert zone is not None
+    for lesser in proposals.list_overtaken(zone):
+        if lesser.pk in proposal.lifted_ids:
+            maps_actions.end_zone(zone=lesser, user=user, role=role)
+            dispatch.withhold_end(lesser)
     if proposal.kept_streets:
         kept, released = proposals.split_streets(zone, proposal.kept_streets)
         zone = _split_order(
@@ -105,7 +110,7 @@ def _widen_order(*, zone: Zone, user: User, draft: ZoneDraft) -> None:
     _set_area(zone, draft)
     releases.reconsider(zone, former)
     roll.release_lines(zone, [each for each in unknown if each not in zone.list_stretches()])
-    roll.list_cases(zone=zone)
+    roll.add_cases(zone=zone)
 
 
 def _split_order(*, zone: Zone, kept: ZoneDraft, released: ZoneDraft) -> Zone:
@@ -130,7 +135,7 @@ def _restore_order(*, zone: Zone, draft: ZoneDraft | None) -> None:
         zone.save(update_fields=["ended_at"])
     if draft is not None:
         _set_area(zone, draft)
-    roll.list_cases(zone=zone)
+    roll.add_cases(zone=zone)
     invalidate_pages(zone.room.situation)
 
 

@@ -9,9 +9,9 @@ from django.db.models import Q
 from boucle.before.town.enums import EntryVerb
 from boucle.before.town.models import Site
 from boucle.during.cases import queries
-from boucle.during.cases.actions import listing, status
-from boucle.during.cases.enums import StatusSource
-from boucle.during.cases.models import DOOR_FIELDS, Case, StatusUpdate
+from boucle.during.cases.actions import listing, reports, status
+from boucle.during.cases.enums import CaseOrigin, StatusSource
+from boucle.during.cases.models import DOOR_FIELDS, Case, identify
 from boucle.during.crisis.alerts.subscribers.actions import instruct
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps.impact import Impact
@@ -19,7 +19,6 @@ from boucle.during.crisis.models import AlertSubscriber, Zone
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.orders.actions import releases, residents, roll
 from boucle.during.mutual_aid.models import RegisteredPerson
-from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.queries import match_containing, match_granted_by
@@ -95,11 +94,12 @@ def add_subscriber(*, subscriber: AlertSubscriber, **kwargs: Any) -> None:
 
 def _adopt_former_entry(subscriber: AlertSubscriber, zone: Zone) -> bool:
     """Signing up again replaces a subscription. Its household stays one entry, with its history."""
-    keys = [f"subscriber:{pk}" for pk in subscriber.replaced.values_list("pk", flat=True)]
-    former = queries.select_all(zone.room.situation).filter(key__in=keys).first()
+    former = queries.select_all(zone.room.situation).filter(subscriber_id__in=subscriber.replaced.values("pk")).first()
     if former is None or not former.location.is_same_place(subscriber.location):
         return False
-    Case.objects.filter(pk=former.pk).update(key=f"subscriber:{subscriber.pk}")
+    Case.objects.filter(pk=former.pk).update(
+        **identify(CaseOrigin.SUBSCRIBER, subscriber.pk), subscriber_id=subscriber.pk
+    )
     return True
 
 
@@ -127,7 +127,7 @@ def _follow_move(case: Case, person: RegisteredPerson) -> None:
         addresses.Doors(case.situation).assign(case)
         case.save(update_fields=["is_unlocated", *DOOR_FIELDS])
         note = site_gettext("The address was corrected in the register.")
-        status.add_updates([StatusUpdate(case=case, source=StatusSource.STAFF, at=clock.now(), note=note)])
+        reports.record(case=case, report=reports.Report(source=StatusSource.STAFF, details=note))
     for impact in _iter_orders(person.territory_id):
         if found := list(residents.iter_people(impact, [person])):
             roll.order_cases(impact.zone, found, [])

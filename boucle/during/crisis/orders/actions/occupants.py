@@ -46,6 +46,12 @@ def follow_shelters(room: Room) -> Iterator[None]:
             _notify_managers(room, shelter)
 
 
+def refresh_stays(room: Room) -> None:
+    """Date again the lapse of the stays in a room's shelters, which depends on its evacuations."""
+    present = Case.objects.filter(stays__shelter__room=room, stays__left_at=None, situation__closed_at=None)
+    status.refresh(present.values_list("pk", flat=True))
+
+
 @site_language()
 def confine_shelters(*, zone: Zone, **kwargs: Any) -> None:
     """Record which shelters an order to stay in now holds."""

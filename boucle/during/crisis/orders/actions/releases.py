@@ -6,7 +6,7 @@ from django.db import transaction
 from django.db.models import Q
 
 from boucle.during.cases import queries
-from boucle.during.cases.actions import sharing, status
+from boucle.during.cases.actions import reports, sharing, status
 from boucle.during.cases.enums import CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import DOOR_FIELDS, Case, StatusUpdate
 from boucle.during.crisis.alerts.subscribers.actions import instruct
@@ -17,7 +17,7 @@ from boucle.during.crisis.models import AlertSubscriber, Room, Zone
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.orders.actions import occupants
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, params
+from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.situations.models import Situation
@@ -81,7 +81,7 @@ def remove_from_zone(*, case: Case, user: User) -> None:
 def note_outside(*, case: Case, user: User) -> None:
     _release(case.situation.room, [case])
     note = site_gettext("The address is outside the zone.")
-    status.add_updates([StatusUpdate(case=case, source=StatusSource.STAFF, user=user, at=clock.now(), note=note)])
+    reports.record(case=case, report=reports.Report(source=StatusSource.STAFF, user=user, details=note))
 
 
 def reconsider(zone: Zone, former: Zone) -> None:
@@ -102,7 +102,7 @@ def reconsider(zone: Zone, former: Zone) -> None:
 
 
 def notify_household(rows: Sequence[Case]) -> None:
-    ids = [params.parse_int(each.key.removeprefix("subscriber:"), 0) for each in rows if each.origin == "subscriber"]
+    ids = [each.subscriber_id for each in rows if each.subscriber_id]
     subscribers = AlertSubscriber.objects.filter(pk__in=ids).values_list("pk", flat=True)
     instruct.notify(subscriber_ids=list(subscribers), contact_ids=[each.contact_id for each in rows if each.contact_id])
 

@@ -7,8 +7,8 @@ from boucle.before.town.models import Site
 from boucle.during.cases import engine, queries, registry
 from boucle.during.cases.actions import listing
 from boucle.during.cases.engine import lookalikes
-from boucle.during.cases.enums import CaseKind
-from boucle.during.cases.models import Case
+from boucle.during.cases.enums import CaseKind, CaseOrigin
+from boucle.during.cases.models import Case, identify
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import AlertSubscriber, Room
@@ -23,6 +23,7 @@ from boucle.foundation.territories.queries import match_granting
 
 CARE_SITES = (StakeType.CARE, StakeType.HOSPITAL, StakeType.VULNERABLE)  # their people cannot leave alone
 OCCUPIED_SITES = (*CARE_SITES, StakeType.SCHOOL, StakeType.CAMP, StakeType.CROWD)
+LODGINGS = (StakeType.CARE, StakeType.CAMP)  # whoever has their address is one of their people
 
 BY_PHONE = (AlertChannel.SMS, AlertChannel.CALL)
 
@@ -65,7 +66,8 @@ def build_subscriber(situation: Situation, subscriber: AlertSubscriber) -> Case:
     numbers += subscriber.other_numbers
     identity = listing.describe(situation, subscriber.name, numbers, subscriber.location, subscriber.remarks)
     return Case(
-        key=f"subscriber:{subscriber.pk}",
+        **identify(CaseOrigin.SUBSCRIBER, subscriber.pk),
+        subscriber_id=subscriber.pk,
         kind=CaseKind.HOUSEHOLD,
         is_size_unknown=True,
         territory_id=subscriber.territory_id,
@@ -92,17 +94,12 @@ def find_on_file(situation: Situation, number: str) -> Case | None:
 def iter_known(impact: Impact) -> Iterator[Found]:
     """Those who called, wrote or checked in before the order. The registers say where their own people live."""
     rows = queries.select_known(impact.zone.room.situation).filter(queries.IS_NAMED, continued_as=None)
-    for origin in lookalikes.LISTS:
-        rows = rows.exclude(key__startswith=f"{origin}:")
-    for row in rows.exclude(address="").prefetch_related("territory"):
+    for row in rows.exclude(origin__in=lookalikes.LISTS).exclude(address="").prefetch_related("territory"):
         verdict = impact.judge(row.location)
         if verdict or (verdict is None and row.origin != "stay"):
-            yield (
-                Case(
-                    key=row.key, territory=row.territory, is_unlocated=not verdict, **Case.build_columns(row.location)
-                ),
-                False,
-            )
+            draft = Case(origin=row.origin, key=row.key, territory=row.territory, **Case.build_columns(row.location))
+            draft.is_unlocated = not verdict
+            yield draft, False
 
 
 def iter_victims(impact: Impact, found: list[Found]) -> Iterator[Found]:
@@ -115,7 +112,9 @@ def iter_victims(impact: Impact, found: list[Found]) -> Iterator[Found]:
         is_listed = case.key in keys or not numbers.isdisjoint(own)
         if case.name and not is_listed and impact.judge(case.location):
             identity = listing.describe(situation, case.name, own, case.location, "")
-            draft = Case(key=f"victim:{case.pk}", kind=CaseKind.HOUSEHOLD, is_size_unknown=True, **identity)
+            draft = Case(
+                **identify(CaseOrigin.VICTIM, case.pk), kind=CaseKind.HOUSEHOLD, is_size_unknown=True, **identity
+            )
             draft.territory_id = case.territory_id
             yield draft, False
 
@@ -136,8 +135,10 @@ def build_site(room: Room, site: Site, *, is_unlocated: bool) -> Case:
     identity = listing.describe(room.situation, site.name, numbers, site.location, site.need)
     key = build_site_key(site.name, site.address)
     return Case(
+        origin=CaseOrigin.SITE,
         key=key,
         kind=CaseKind.SITE,
+        is_lodging=site.variety in LODGINGS,
         territory_id=site.town_id,
         size=site.people or 1,
         is_size_unknown=not site.people,

@@ -7,7 +7,7 @@ from django.db.models import Q
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import sharing, status
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseOrigin, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis import rules
 from boucle.during.crisis.alerts.queries import select_orders_in_force
@@ -21,7 +21,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_insert, bulk_update
 from boucle.foundation.core.languages import site_gettext
 
-IS_SHELTER = Q(key__startswith="shelter:")
+IS_SHELTER = Q(origin=CaseOrigin.SHELTER)
 HAS_PRESUMED_LIFT = Q(status=CaseStatus.TRANSPORT, source=StatusSource.ORDER)
 
 
@@ -68,7 +68,7 @@ def _add_stays(zone: Zone) -> None:
     """Those who came to a shelter from the zone on their own are to be told too."""
     situation = zone.room.situation
     impact = Impact(zone)
-    stays = queries.select_cases(situation).filter(instruction="", key__startswith="stay:").exclude(address="")
+    stays = queries.select_cases(situation).filter(instruction="", origin=CaseOrigin.STAY).exclude(address="")
     from_zone = [each.pk for each in stays if impact.judge(each.location)]
     Case.objects.filter(pk__in=from_zone).update(zone=zone, instruction=Instruction.LEAVE)
     sharing.mark_ordered(situation=situation, case_ids=from_zone)

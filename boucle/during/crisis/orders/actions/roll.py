@@ -9,8 +9,8 @@ from django.db.models import Exists, OuterRef
 
 from boucle.during.cases import queries
 from boucle.during.cases.actions import listing, sharing, status
-from boucle.during.cases.enums import MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
-from boucle.during.cases.models import DOOR_FIELDS, Case, Listing, StatusUpdate
+from boucle.during.cases.enums import MUST_BE_FOUND, CaseKind, CaseOrigin, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.models import DOOR_FIELDS, Case, Listing, StatusUpdate, identify
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.queries import select_orders_in_force
 from boucle.during.crisis.enums import ZoneKind
@@ -35,7 +35,8 @@ from boucle.foundation.territories.models import Territory
 ADDRESS_COLUMNS = ("territory_id", "key", "address", *DOOR_FIELDS, *COLUMNS)
 
 
-def list_cases(*, zone: Zone) -> None:
+def add_cases(*, zone: Zone) -> None:
+    """Put on the list of people those whom an order concerns."""
     if zone.kind == ZoneKind.EVACUATED:
         order_evacuation(zone=zone)
     elif zone.is_order:
@@ -55,6 +56,7 @@ def order_evacuation(*, zone: Zone) -> None:
     with occupants.follow_shelters(room):
         again = _list_addresses(zone, impact)
         order_cases(zone, _build_named_cases(room, impact), again)
+    occupants.refresh_stays(room)
     # The worker looks again at the requests that put nobody on the list: this order may hold their address.
     select_open_needs().filter(case=None, is_compared=True).update(is_compared=False)
 
@@ -109,7 +111,7 @@ def order_confinement(*, zone: Zone) -> None:
 
 def list_earlier_evacuations() -> int:
     """List the zones that a release without the list of people evacuated, and return their number."""
-    doors = Case.objects.filter(queries.IS_ADDRESS, situation=OuterRef("room"), key__startswith="address:")
+    doors = Case.objects.filter(queries.IS_ADDRESS, situation=OuterRef("room"), origin=CaseOrigin.ADDRESS)
     shared = Listing.objects.filter(situation=OuterRef("room"), is_ordered=True)
     zones = Zone.objects.filter(
         ~Exists(doors), ~Exists(shared), kind=ZoneKind.EVACUATED, ended_at=None, room__situation__closed_at=None
@@ -219,7 +221,7 @@ def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
     """List the zone's addresses, and return the ids of those that were known without an order to leave."""
     situation = zone.room.situation
     houses = {addresses.identify_door(each): each for each in impact.list_houses()}
-    known = queries.select_current(situation).filter(queries.IS_ADDRESS, key__startswith="address:")
+    known = queries.select_current(situation).filter(queries.IS_ADDRESS, origin=CaseOrigin.ADDRESS)
     found = {}
     for pk, instruction, door in known.values_list("pk", "instruction", "door"):
         if houses.pop(door, None):
@@ -228,6 +230,7 @@ def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
     sharing.mark_ordered(situation=situation, case_ids=found)
     # Tuples, because a zone may have 20,000 addresses.
     blank = Case(situation_id=zone.room_id, kind=CaseKind.ADDRESS.value, size=0, headcount=0, zone=zone)
+    blank.origin = CaseOrigin.ADDRESS.value
     blank.instruction = Instruction.LEAVE.value
     blank.status = CaseStatus.TO_WARN.value
     blank.since = connection.ops.adapt_datetimefield_value(clock.now())
@@ -272,5 +275,9 @@ def _build_shelter(room: Room, shelter: Shelter) -> Case:
     remarks = site_gettext("This shelter is inside the zone. Close it, and transfer its occupants.")
     identity = listing.describe(room.situation, shelter.name, [shelter.phone], shelter.location, remarks)
     return Case(
-        key=f"shelter:{shelter.pk}", kind=CaseKind.ADDRESS, territory_id=shelter.territory_id, size=0, **identity
+        **identify(CaseOrigin.SHELTER, shelter.pk),
+        kind=CaseKind.ADDRESS,
+        territory_id=shelter.territory_id,
+        size=0,
+        **identity,
     )

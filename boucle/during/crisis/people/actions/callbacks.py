@@ -3,7 +3,6 @@
 from boucle.during.cases import queries
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.people.answers import find_callback
 from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import phones
@@ -22,7 +21,7 @@ def load_and_log_callbacks(*, room: Room, case: Case, user: User) -> list[str]:
     others = [each for each in senders if each and each.phone and phones.to_e164(each.phone, country) not in own]
     if others:
         lifecycle_actions.log_contact_access(contacts=others, reader=user)
-    notes = queries.select_history(case).exclude(note="").values_list("note", flat=True)
-    written = [*map(find_callback, notes), *(each.phone for each in others)]
+    given = queries.select_history(case).exclude(callback="").values_list("callback", flat=True)
+    written = [*given, *(each.phone for each in others)]
     numbers = dict.fromkeys(number for each in written for number in phones.list_numbers(each, country))
     return [phones.format_for_display(number, country) for number in numbers if number not in own]

@@ -72,7 +72,7 @@ def drop_alert_calls(*, situation: Situation, subscriber_ids: Iterable[int], **k
     """Take off the list those who were only on it for a call that is no longer needed."""
     unused = Case.objects.filter(situation=situation, instruction="", updates=None, merged=None, merged_into=None)
     unused = unused.exclude(queries.match_followed())
-    unused.filter(key__in=[f"subscriber:{pk}" for pk in subscriber_ids], alert_calls=None, listings=None).delete()
+    unused.filter(subscriber_id__in=list(subscriber_ids), alert_calls=None, listings=None).delete()
 
 
 def record_alert_call(*, case: Case, user: User, is_reached: bool) -> None:

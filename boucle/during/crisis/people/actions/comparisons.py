@@ -5,9 +5,9 @@ from django.db.models import Case as Switch
 from django.db.models import When
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.actions import links, status
+from boucle.during.cases.actions import left_behind, links, status
 from boucle.during.cases.actions.reports import Report
-from boucle.during.cases.enums import MESSAGE, CaseKind, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseOrigin, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import events
 from boucle.during.crisis.models import Signal
@@ -57,8 +57,8 @@ def _compare(situation: Situation, ids: list[int]) -> list[int]:
     for case in status.refresh(row.pk for row in rows):
         if case.source == StatusSource.SELF:
             report = Report(source=StatusSource.SELF)
-            room.log_grave_change(case=case, former_status="", report=report, is_alarming=False)
-    return [row.pk for row in rows if (row.similar_to_id and row.phones) or row.origin == MESSAGE]
+            room.log_grave_change(case=case, former_status="", report=report)
+    return [row.pk for row in rows if row.similar_to_id or row.origin == CaseOrigin.MESSAGE]
 
 
 @transaction.atomic
@@ -67,11 +67,12 @@ def _link_if_sure(situation: Situation, pk: int) -> None:
     for row in situation.held_cases.filter(pk=pk, merged_into=None):
         if sure := find_sure(row):
             links.link(case=sure, other=row)
+        left_behind.join(case=row)
 
 
 def find_sure(row: Case) -> Case | None:
     """Return the case that a row with news may join without a question."""
-    if row.origin == MESSAGE and not (row.name or row.phones):
+    if row.origin == CaseOrigin.MESSAGE and not (row.name or row.phones):
         signal = Signal.objects.filter(messages__case=row).first()
         return find_in_signal(row, signal) if signal else None
     listed = queries.find_sure_match(row)

@@ -7,9 +7,10 @@ from django.db import transaction
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.actions import links, status
-from boucle.during.cases.enums import REQUEST, CaseStatus, StatusSource
-from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.cases.actions import links, reports
+from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.enums import CaseOrigin, CaseStatus, StatusSource
+from boucle.during.cases.models import Case
 from boucle.during.crisis.instructions import engine as instructions_engine
 from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.people.actions import new_cases, room
@@ -28,7 +29,7 @@ MAX_ONE_BY_ONE = 20
 MAX_TOGETHER = 100
 
 
-def list_request(*, need: Need, **kwargs: Any) -> None:
+def add_request(*, need: Need, **kwargs: Any) -> None:
     """List the person of a request, or follow its new address and its new alarm."""
     for found in _select_requests().filter(pk=need.pk):
         if row := _save_row(found):
@@ -42,11 +43,12 @@ def catch_up() -> int:
     waiting = dict(unlisted.values_list("pk", "contribution__situation")[:MAX_TOGETHER])
     others = []
     for situation in Situation.objects.filter(pk__in=set(waiting.values())):
-        others += _list_together(situation, unlisted.filter(pk__in=waiting))
-    is_new_alarm = queries.match_without_alarm(Q(at__gte=OuterRef("urgent_since")))
-    alarms = list(requests.filter(is_new_alarm, urgent_since__isnull=False)[:MAX_ONE_BY_ONE])
+        others += _add_together(situation, unlisted.filter(pk__in=waiting))
+    is_new_danger = queries.match_without_alarm(Q(at__gte=OuterRef("danger_declared_at")))
+    is_new_danger &= Q(danger_declared_at__gte=F("urgent_since"))
+    alarms = list(requests.filter(is_new_danger | Q(urgent_since__isnull=False, case=None))[:MAX_ONE_BY_ONE])
     for need in list(dict.fromkeys([*alarms, *others]))[:MAX_ONE_BY_ONE]:
-        _list_alone(need)
+        _add_alone(need)
     return len({*waiting, *(need.pk for need in alarms)})
 
 
@@ -58,14 +60,14 @@ def _select_requests() -> QuerySet[Need]:
 
 
 @transaction.atomic
-def _list_alone(need: Need) -> None:
+def _add_alone(need: Need) -> None:
     assert need.contribution.situation is not None
     room.lock_list(situation=need.contribution.situation)
-    list_request(need=need)
+    add_request(need=need)
 
 
 @transaction.atomic
-def _list_together(situation: Situation, needs: QuerySet[Need]) -> list[Need]:
+def _add_together(situation: Situation, needs: QuerySet[Need]) -> list[Need]:
     """List the requests that only need a row. Return the others, which may join a case or become urgent."""
     room.lock_list(situation=situation)
     known_numbers = queries.list_known_numbers(situation)
@@ -107,8 +109,8 @@ def _build_row(need: Need, situation: Situation) -> Case:
     may_be_witness = need.is_own is None and need.is_urgent and request.origin != Origin.STAFF
     if not may_be_witness:
         phone = "" if need.is_own is False else author.phone
-        draft = replace(draft, name=author.name.strip("—"), phone=phone, size=need.size)
-    return new_cases.build_row(situation, draft, f"{REQUEST}:{request.uid}", request.territory)
+        draft = replace(draft, name=author.name, phone=phone, size=need.size)
+    return new_cases.build_row(situation, draft, CaseOrigin.REQUEST, request.uid, request.territory)
 
 
 def _save_row(need: Need) -> Case | None:
@@ -116,7 +118,7 @@ def _save_row(need: Need) -> Case | None:
     assert situation is not None
     described = _build_row(need, situation)
     if need.case is not None:
-        if need.case.origin == REQUEST and need.case.location != described.location:
+        if need.case.origin == CaseOrigin.REQUEST and need.case.location != described.location:
             new_cases.change_address(row=need.case, address=described.location)
         return need.case
     described.situation = situation
@@ -132,19 +134,20 @@ def _save_row(need: Need) -> Case | None:
 
 
 def _record_alarm(need: Need, row: Case) -> None:
-    alarm = CaseStatus.HELP
-    if _needs_transport(need, row):
+    """Record the emergency that a request's author declared. What the detector fears stays on the request."""
+    if need.is_danger_declared:
+        if not row.updates.filter(queries.IN_EMERGENCY, at__gte=need.danger_declared_at).exists():
+            report = Report(source=StatusSource.REQUEST, status=CaseStatus.HELP, at=need.danger_declared_at)
+            reports.record(case=row, report=report)
+    elif _needs_transport(need, row):
         mutual_aid_actions.flag_need_as_urgent(need=need, text=need.contribution.text)
-        alarm = CaseStatus.TRANSPORT
-    if need.urgent_since and not row.updates.filter(queries.IN_EMERGENCY, at__gte=need.urgent_since).exists():
-        status.add_updates([StatusUpdate(case=row, source=StatusSource.REQUEST, status=alarm, at=need.urgent_since)])
+        report = Report(source=StatusSource.REQUEST, status=CaseStatus.TRANSPORT, at=need.urgent_since)
+        reports.record(case=row, report=report)
 
 
 def _needs_transport(need: Need, row: Case) -> bool:
-    """Asking for a lift is an emergency under an order to leave, unless somebody has already judged the request."""
-    if need.is_urgent or need.urgency_lowered_at is not None:
-        return False
-    if not need.is_lift:
+    """Return whether a request is for a lift out of an evacuated zone, and nobody has judged it yet."""
+    if not need.is_lift or need.urgency_lowered_at or row.updates.filter(source=StatusSource.REQUEST).exists():
         return False
     case = Case.objects.get(pk=row.root_id)
     may_be_inside = case.is_evacuating or (not case.address and bool(instructions_queries.load_orders(case.situation)))

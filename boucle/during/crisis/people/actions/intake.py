@@ -42,10 +42,10 @@ def take_answers(*, answers: Answers, desk: Desk) -> Saved:
 
 def submit_request(answers: Answers, situation: Situation | None, **options: Any) -> ProposalResult:
     """Hand the answers to mutual aid. `options` are those of `submit_need`."""
-    words = answers.write_message(with_people=False)
+    words = answers.write_message()
     people = {"is_own": bool(answers.is_own), "size": answers.size}
     contact = HomeDetails(
-        name=fit(Contact, "name", answers.name) or "—",  # a contact needs one to keep its address
+        name=fit(Contact, "name", answers.name),
         email=answers.email,
         phone=answers.phone,
         street=answers.location.words,

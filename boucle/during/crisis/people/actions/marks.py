@@ -3,16 +3,21 @@
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime
+from uuid import UUID
 
 from django.db import transaction
+from django.db.models import QuerySet
 
 from boucle.during.cases import engine
-from boucle.during.cases.actions import reports
+from boucle.during.cases.actions import left_behind, notes, reports
 from boucle.during.cases.actions.reports import Report
-from boucle.during.cases.enums import CaseStatus, StatusSource
-from boucle.during.cases.models import Case
+from boucle.during.cases.enums import CaseOrigin, CaseStatus, StatusSource
+from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis.people.actions import new_cases
+from boucle.during.crisis.people.actions.new_cases import CaseDraft
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.doors import Door
+from boucle.foundation.situations.models import Situation
 
 
 @transaction.atomic
@@ -36,6 +41,29 @@ def mark_door(*, door: Door, report: Report, seen: Mapping[int, datetime | None]
         is_unseen = case in door.residents and case not in marked and seen.get(case.pk) != case.status_at
         if is_unseen and report.status in engine.OUT:
             reports.record(case=case, report=Report(source=report.source, status=report.status, team=report.team))
+
+
+@transaction.atomic
+def add_household(*, situation: Situation, street: Case, draft: CaseDraft, report: Report, form_key: UUID) -> Case:
+    """List a household that a team met in a street. The street's own mark, made later, says nothing of it."""
+    [row] = new_cases.add_rows(
+        situation=situation, rows=[new_cases.build_row(situation, draft, CaseOrigin.STAFF, form_key, street.territory)]
+    )
+    if row.updates.filter(team=report.team).exists():  # the form was sent twice
+        return row
+    reports.record(case=row, report=replace(report, seen_at=None))
+    return left_behind.join(case=row)
+
+
+def select_questions(door: Door, team: str) -> QuerySet[StatusUpdate]:
+    """Select the team's own notes on a door of which it has not said yet whether they describe a danger."""
+    return StatusUpdate.objects.filter(case__in=door.cases, team=team, is_unread=True)
+
+
+def answer_question(*, door: Door, team: str, note_id: int, is_danger: bool) -> None:
+    author = Report(source=StatusSource.DOOR, team=team)
+    for note in select_questions(door, team).filter(pk=note_id):
+        notes.answer(case=note.case, note_id=note.pk, is_danger=is_danger, author=author)
 
 
 def _record(case: Case, report: Report) -> None:

@@ -8,11 +8,11 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.during.cases import queries
-from boucle.during.cases.actions import links, listing, reports, sharing, status
+from boucle.during.cases.actions import links, listing, reports, sharing, sites, status
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.engine import lookalikes
-from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
-from boucle.during.cases.models import Case
+from boucle.during.cases.enums import CaseKind, CaseOrigin, CaseStatus, StatusSource
+from boucle.during.cases.models import Case, identify
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import Declaration, Signal, Stay
 from boucle.during.crisis.orders import addresses
@@ -56,25 +56,27 @@ UNNAMED = CaseDraft(kind=CaseKind.HOUSEHOLD, name="")
 @transaction.atomic
 def add_case(*, situation: Situation, draft: CaseDraft, report: Report, form_key: UUID) -> Case:
     """List a case that staff or a resident describes. A form that is sent twice counts once."""
-    origin = "self" if report.source == StatusSource.SELF else "staff"
-    key = f"{origin}:{form_key}"
-    case, is_new = add_row(situation=situation, draft=draft, key=key)
+    origin = CaseOrigin.SELF if report.source == StatusSource.SELF else CaseOrigin.STAFF
+    case, is_new = add_row(situation=situation, draft=draft, origin=origin, reference=form_key)
     return reports.record(case=case, report=report) if is_new else case
 
 
-def add_row(*, situation: Situation, draft: CaseDraft, key: str) -> tuple[Case, bool]:
-    """List a row under the orders in force, unless its key is known. Return it, and whether it is new."""
-    new = build_row(situation, draft, key, None)
+def add_row(*, situation: Situation, draft: CaseDraft, origin: CaseOrigin, reference: object) -> tuple[Case, bool]:
+    """List a row under the orders in force, unless its record is listed. Return it, and whether it is new."""
+    new = build_row(situation, draft, origin, reference, None)
     [case] = add_rows(situation=situation, rows=[new])
     return case, case is new
 
 
-def build_row(situation: Situation, draft: CaseDraft, key: str, place: Territory | None) -> Case:
+def build_row(
+    situation: Situation, draft: CaseDraft, origin: CaseOrigin, reference: object, place: Territory | None
+) -> Case:
+    """Return the unsaved row of a draft. `reference` identifies its form, message or request."""
     address = draft.location or reader.read_address(draft.address, place or situation.territory)
     identity = listing.describe(situation, draft.name, [draft.phone], address._replace(words=draft.address), "")
     territory = place or find_commune(situation, address)
     return Case(
-        key=key,
+        **identify(origin, reference),
         kind=draft.kind,
         size=1 if draft.size is None else draft.size,
         is_size_unknown=draft.size is None,
@@ -98,7 +100,7 @@ def change_address(*, row: Case, address: Address) -> None:
     """Correct a row's address, and so its door and its order."""
     was_unsure = row.is_unlocated
     if not address.is_same_place(row.location):
-        row.outside_of = None
+        row.outside_of = row.site_id = None
     row.location = address._replace(words=fit(Case, "address", address.words))
     zones = addresses.EvacuatedZones(row.situation)
     if row.zone is not None:
@@ -106,7 +108,8 @@ def change_address(*, row: Case, address: Address) -> None:
         zones.doors.assign(row)
     if row.is_unlocated or not row.is_evacuating:
         zones.place(row)
-    row.save(update_fields=["address", "outside_of", *links.ORDER_FIELDS])
+    row.save(update_fields=["address", "outside_of", "site", *links.ORDER_FIELDS])
+    sites.attach_by_address(row.situation, [row])
     share_with_evacuating(row.situation, [row])
     releases.follow_correction(row, was_unsure=was_unsure)
     status.refresh([row.pk])
@@ -136,13 +139,10 @@ def correct_case(
 ) -> None:
     """Correct who a case is. It cannot count fewer people than the registers have."""
     rows = Case.objects.filter(queries.match_group(case))
-    if size and not rows.exclude(key__startswith="register:").exclude(key__startswith="stay:").update(
-        size=size, is_size_unknown=False
-    ):
-        key = f"staff:{ids.uuid7()}"
-        row, _is_new = add_row(
-            situation=case.situation, draft=CaseDraft(kind=CaseKind.HOUSEHOLD, name="", size=size), key=key
-        )
+    resizable = rows.exclude(origin__in=(CaseOrigin.REGISTER, CaseOrigin.STAY))
+    if size and not resizable.update(size=size, is_size_unknown=False):
+        draft = replace(UNNAMED, size=size)
+        row, _is_new = add_row(situation=case.situation, draft=draft, origin=CaseOrigin.STAFF, reference=ids.uuid7())
         Case.objects.filter(pk=row.pk).update(name=case.name)
         links.link(case=case, other=row)
     if name is not None:
@@ -215,20 +215,20 @@ def save_declaration(need: Need, *, draft: CaseDraft, report: Report) -> None:
 
 
 @transaction.atomic
-def list_declaration(*, declaration: Declaration, situation: Situation, user: User) -> Case:
+def add_declaration(*, declaration: Declaration, situation: Situation, user: User) -> Case:
     """Put a waiting answer on a crisis's list, and close the request that stood for it."""
     need = declaration.need
     row = need.contribution
     contact = find_author_contact(row) or Contact()
     draft = CaseDraft(
         kind=CaseKind.HOUSEHOLD,
-        name=contact.name.strip("—"),
+        name=contact.name,
         size=declaration.size or None,
         phone="" if need.is_own is False else contact.phone,
         address=contact.street,
         location=contact.location,
     )
-    report = Report(source=StatusSource.SELF, status=declaration.status, note=row.text)
+    report = Report(source=StatusSource.SELF, status=declaration.status, details=row.text)
     with clock.backdate(row.created_at):  # later news about the household must not look older than this
         case = add_case(situation=situation, draft=draft, report=report, form_key=row.uid)
     Need.objects.filter(pk=need.pk).update(case=case)
@@ -250,7 +250,7 @@ def move_case(*, case: Case, situation: Situation) -> None:
     case.key = f"{case.key}:moved" if twin else case.key
     case.is_unlocated = False
     case.street = case.door = case.instruction = ""
-    case.zone_id = case.similar_to_id = case.taken_by_id = None
+    case.zone_id = case.similar_to_id = case.site_id = case.taken_by_id = None
     case.taken_until = None
     addresses.EvacuatedZones(situation).place(case)
     case.save()
@@ -266,5 +266,5 @@ def move_case(*, case: Case, situation: Situation) -> None:
 def link_request(*, case: Case, need: Need, user: User) -> Case:
     """Confirm that a request for help from before the crisis comes from this case."""
     Need.objects.filter(pk=need.pk).update(case=case)
-    new = CaseStatus.HELP if need.urgent_since else ""
+    new = CaseStatus.HELP if need.is_danger_declared else ""
     return reports.record(case=case, report=Report(source=StatusSource.REQUEST, status=new, user=user))

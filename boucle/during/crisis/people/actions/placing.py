@@ -8,15 +8,14 @@ from django.db.models import QuerySet
 
 from boucle.before.town.models import Site
 from boucle.during.cases import queries
-from boucle.during.cases.actions import status
+from boucle.during.cases.actions import reports
 from boucle.during.cases.enums import StatusSource
-from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.models import AlertSubscriber, Message, Stay
 from boucle.during.crisis.orders.actions import releases, residents, roll
 from boucle.during.crisis.people.actions import new_cases, room
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, params
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.addresses.values import Address
@@ -33,7 +32,7 @@ def place_case(*, case: Case, chosen: Address, user: User | None) -> None:
     case.refresh_from_db()
     source = StatusSource.STAFF if user else StatusSource.SELF
     note = site_gettext("The address was placed.")
-    status.add_updates([StatusUpdate(case=case, source=source, user=user, at=clock.now(), note=note)])
+    reports.record(case=case, report=reports.Report(source=source, user=user, details=note))
     releases.notify_household(list(Case.objects.filter(queries.match_group(case))))
     if user and case.is_evacuating and not case.is_unlocated and _cannot_leave_alone(case):
         roll.presume_transport([case.pk])
@@ -65,7 +64,7 @@ def _iter_sources(row: Case) -> Iterator[QuerySet[Any]]:
 
 def _select_subscriptions(row: Case) -> QuerySet[AlertSubscriber]:
     """Somebody who gave both a number and an email address has two."""
-    own = AlertSubscriber.objects.filter(pk=params.parse_int(row.key.removeprefix("subscriber:"), 0))
+    own = AlertSubscriber.objects.filter(pk=row.subscriber_id or 0)
     if not row.name:
         return own
     same = {name + "__in": own.values(name) for name in ("territory", "name", "address")}

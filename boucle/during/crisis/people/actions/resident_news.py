@@ -7,7 +7,7 @@ from django.db import IntegrityError, transaction
 
 from boucle.during.cases import engine
 from boucle.during.cases.actions import listing
-from boucle.during.cases.enums import MESSAGE, CaseStatus, StatusSource
+from boucle.during.cases.enums import CaseOrigin, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, events
 from boucle.during.crisis.enums import Origin
@@ -45,14 +45,14 @@ class ResidentDesk:
         route = self._find_route(answers)
         if route.situation is None:
             return self._save_without_room(answers)
-        row = _build_row(answers, route, f"self:{answers.key}")
+        row = _build_row(answers, route, CaseOrigin.SELF, answers.key)
         report = answers.build_report(StatusSource.SELF, must_leave=self.must_leave)
         insert = listing.prepare_uncompared(situation=route.situation, row=row, report=report)
         room = actions.get_or_create_room(route.situation)
         try:
             with transaction.atomic():
-                insert()
-                if route.may_concern_others and row.status in engine.GRAVE:  # the worker offers good news
+                is_pressing = insert().is_flagged or row.status in engine.GRAVE
+                if route.may_concern_others and is_pressing:  # the worker offers good news
                     events.others_concerned.send(Case, item=row, place=row.territory)
                 live_actions.broadcast(room.channel, what="overview")
         except IntegrityError:
@@ -73,7 +73,7 @@ class ResidentDesk:
             return self._save_without_room(answers)
         about = None
         if answers.lists_people:
-            row = _build_row(answers, route, f"{MESSAGE}:{Origin.RESIDENT}:{answers.key}")
+            row = _build_row(answers, route, CaseOrigin.MESSAGE, f"{Origin.RESIDENT}:{answers.key}")
             about = row, answers.build_report(StatusSource.SELF, must_leave=self.must_leave)
         proposal = submit_observation(
             route=route,
@@ -88,6 +88,8 @@ class ResidentDesk:
             is_urgent=answers.what == What.DANGER,
             location=answers.location if route.place == answers.place else None,
             about=about,
+            name="" if about else answers.name,
+            size=None if about else answers.size,
         )
         return Saved(proposal=proposal)
 
@@ -113,7 +115,7 @@ class ResidentDesk:
     def _save_without_room(self, answers: Answers) -> Saved:
         """What no crisis room covers waits as a request for help, which the place's own members see."""
         report = answers.build_report(StatusSource.SELF, must_leave=self.must_leave)
-        lines = [replace(answers, name="").write_message(with_people=True), answers.whereabouts]
+        lines = [answers.write_message(), answers.whereabouts]
         if answers.is_only_a_case:
             lines.insert(0, str(CaseStatus(report.status).label))
         words = "\n".join(filter(None, lines))
@@ -128,17 +130,17 @@ class ResidentDesk:
 
 
 def _build_content(answers: Answers) -> dict[str, object]:
-    words = answers.write_message(with_people=not answers.lists_people)
+    words = answers.write_message()
     lat, lon = answers.location.position or (None, None)
     title = text.clean_line(words)[:MAX_TITLE_LENGTH]
     return {"title": title, "text": words, "address": answers.location.words, "lat": lat, "lon": lon}
 
 
-def _build_row(answers: Answers, route: routing.Route, key: str) -> Case:
+def _build_row(answers: Answers, route: routing.Route, origin: CaseOrigin, reference: object) -> Case:
     place, situation = route
     assert situation is not None
     draft = answers.draft
     if place.level == Level.COMMUNE and place != situation.territory:
         draft = replace(draft, address=text.join_address(draft.address, place.name))
     # The room could not read a case of a commune that has left.
-    return new_cases.build_row(situation, draft, key, situation.territory if place.has_left else place)
+    return new_cases.build_row(situation, draft, origin, reference, situation.territory if place.has_left else place)

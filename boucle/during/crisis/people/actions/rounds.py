@@ -16,6 +16,7 @@ from boucle.during.mutual_aid.models import Callee, RegisteredPerson
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.actions import invalidate_pages
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.queries import match_granting
 
@@ -28,6 +29,9 @@ def start_round(
     rules.check_operate(room, user)
     situation = _lock_open_room(room).situation
     Room.objects.filter(pk=room.pk).update(round_hours=hours or room.round_hours)
+    if is_for_all:
+        Room.objects.filter(pk=room.pk).update(asks_news=True)
+        invalidate_pages(situation)  # the residents' form now offers to give news
     cases = queries.select_cases(situation)
     # Whether they have left is for the crisis that evacuates them to ask.
     asked = cases.exclude(Q(instruction=Instruction.LEAVE) & ~Q(zone__room=room))

@@ -6,19 +6,18 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.actions import links, reports, splits
+from boucle.during.cases.actions import left_behind, links, sites, splits
 from boucle.during.cases.actions.reports import Report
-from boucle.during.cases.enums import MESSAGE, CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.enums import MESSAGES, CaseKind, CaseOrigin, CaseStatus
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Stay
 from boucle.during.crisis.people import picker
 from boucle.during.crisis.shelters.actions import register
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import person_names
 from boucle.foundation.core.errors import NotAllowedError
-from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.core.person_names import Name
 
-ANSWERS = ("self", "staff", MESSAGE)  # the origins of the rows of the crisis form
+ANSWERS = (CaseOrigin.SELF, CaseOrigin.STAFF, *MESSAGES)  # the origins of the rows of the crisis form
 
 
 @transaction.atomic
@@ -45,17 +44,12 @@ def split_household(
 
 @transaction.atomic
 def join(*, case: Case, other: Case, user: User) -> None:
-    """Link two cases of one household. If one only gives news of some of them, those are followed apart."""
-    part, whole = sorted([case, other], key=lambda each: each.headcount)
-    if not (_is_separate_news(part, whole) and follow_apart(case=whole, part=part, user=user)):
-        name_absent(row=part, case=links.link(case=case, other=other), user=user)
-
-
-def name_absent(*, row: Case, case: Case, user: User) -> None:
-    """A household keeps one name. If only some are in a shelter, staff and teams must read who the others are."""
-    if case.counts and row.origin in ANSWERS and row.name and not person_names.is_same(row.name, case.name):
-        details = site_gettext("Concerns: %(name)s") % {"name": row.name}
-        reports.record(case=row, report=Report(source=StatusSource.STAFF, user=user, details=details))
+    """Link two cases of the same people. If one is only some of them, it is followed apart, or within its site."""
+    part, whole = sorted([case, other], key=lambda each: (each.kind == CaseKind.SITE, each.headcount))
+    if _is_resident(part, whole):
+        sites.attach(site=whole, household=part)
+    elif not (_is_separate_news(part, whole) and follow_apart(case=whole, part=part, user=user)):
+        left_behind.join(case=links.link(case=case, other=other))
 
 
 def is_about_some(case: Case, size: int | None, status: str) -> bool:
@@ -69,13 +63,27 @@ def is_about_some(case: Case, size: int | None, status: str) -> bool:
 
 
 def follow_apart(*, case: Case, part: Case, user: User) -> bool:
-    """Return False for a site, or if only a member can say which of the register's people are concerned."""
+    """Count `part` as some of the case's people. Return False if only a member can say which of the register's."""
+    if case.kind == CaseKind.SITE:
+        sites.attach(site=case, household=part)
+        return True
     remaining = case.headcount - part.headcount
     registered = Case.objects.filter(queries.match_group(case), queries.IS_REGISTERED).count()
-    if case.kind == CaseKind.SITE or remaining < max(1, registered):
+    if remaining < max(1, registered):
         return False
     _correct_register(splits.take_out(case=case, part=part), remaining, user)
     return True
+
+
+def _is_resident(part: Case, whole: Case) -> bool:
+    """Return whether `part` is a household within a site, rather than the site itself or a line of its arrivals."""
+    if whole.kind != CaseKind.SITE or part.kind == CaseKind.SITE or part.origin == CaseOrigin.STAY:
+        return False
+    own, site = Name(part.name), Name(whole.name)
+    has_its_name = bool(part.name) and (own.is_within(site) or site.is_within(own))
+    has_its_phone = not set(part.phones.splitlines()).isdisjoint(whole.phones.splitlines())
+    is_in_difficulty = part.status in engine.GRAVITY and part.headcount < whole.headcount
+    return part.size > 0 and (is_in_difficulty or not (has_its_name or has_its_phone))
 
 
 def _is_separate_news(part: Case, whole: Case) -> bool:
@@ -92,7 +100,7 @@ def _take_from_register(rest: Case, size: int, user: User | None) -> None:
     stay = present.filter(size__gt=size).order_by("pk").last()
     if stay is None:
         raise NotAllowedError(_("Nobody would remain on their line of the register: separate the others instead."))
-    _resize(stay, stay.size - size, stay.left_behind, user)
+    register.resize(household=stay, user=user, size=stay.size - size, left_behind=stay.left_behind)
 
 
 def _correct_register(rest: Case, remaining: int, user: User | None) -> None:
@@ -106,9 +114,4 @@ def _correct_register(rest: Case, remaining: int, user: User | None) -> None:
         remaining = max(0, remaining - size)
         absent = stay.left_behind and min(stay.left_behind, remaining)
         if (size, absent) != (stay.size, stay.left_behind):
-            _resize(stay, size, absent, user)
-
-
-def _resize(stay: Stay, size: int, absent: int | None, user: User | None) -> None:
-    draft = register.HouseholdDraft(stay.name, size, stay.phone, stay.address, stay.needs, left_behind=absent)
-    register.update_household(household=stay, user=user, draft=draft)
+            register.resize(household=stay, user=user, size=size, left_behind=absent)

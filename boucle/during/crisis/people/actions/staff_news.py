@@ -8,13 +8,14 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.actions import links, mentions, picks, reports
-from boucle.during.cases.enums import MESSAGE, CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.actions import left_behind, links, mentions, picks, reports
+from boucle.during.cases.enums import CaseKind, CaseOrigin, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message, Room, Signal
 from boucle.during.crisis.orders.actions import residents
+from boucle.during.crisis.people import senders
 from boucle.during.crisis.people.actions import comparisons, new_cases, splits
 from boucle.during.crisis.people.actions.intake import Saved, submit_request
 from boucle.during.crisis.people.answers import Answers, What
@@ -22,7 +23,7 @@ from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.signals.actions import attention, calls, ingest, triage
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, phones
+from boucle.foundation.core import clock, person_names, phones
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle.models import Contact
@@ -49,7 +50,7 @@ class StaffDesk:
         if self.caller_name:
             caller = site_gettext("Caller: %(name)s.") % {"name": self.caller_name}
             answers = replace(answers, details=f"{answers.details} {caller}".strip())
-        row = self._list_people(answers, f"staff:{answers.key}", self.answered)
+        row = self._list_people(answers, CaseOrigin.STAFF, answers.key, self.answered)
         self._end_answered(answers)
         return Saved(case=row)
 
@@ -73,9 +74,9 @@ class StaffDesk:
         if repeated := self.room.messages.filter(origin=self.origin, external_id=str(answers.key)).first():
             return Saved(message=repeated, case=repeated.case)
         is_listed = answers.lists_people or self._find_picked() is not None
-        message = self._ingest(answers, answers.write_message(with_people=not is_listed))
+        message = self._ingest(answers, is_listed=is_listed)
         if is_listed:
-            row = self._list_people(answers, f"{MESSAGE}:{self.origin}:{answers.key}", message)
+            row = self._list_people(answers, CaseOrigin.MESSAGE, f"{self.origin}:{answers.key}", message)
             case = Case.objects.get(pk=row.root_id)
             unplaced = Signal.objects.filter(pk=message.signal_id, place="", lat=None)
             unplaced.update(place=fit(Signal, "place", case.full_address), lat=case.lat, lon=case.lon)
@@ -87,10 +88,12 @@ class StaffDesk:
             calls.log_message(message=message, user=self.user, role=self.role, is_urgent=message.is_urgent)
         return Saved(message=message, case=message.case)
 
-    def _ingest(self, answers: Answers, words: str) -> Message:
+    def _ingest(self, answers: Answers, *, is_listed: bool) -> Message:
         name = fit(Contact, "name", answers.name if answers.is_own else self.caller_name)
         draft = ingest.MessageDraft(
-            text=words,
+            text=answers.write_message(),
+            name="" if is_listed else answers.name,
+            size=None if is_listed else answers.size,
             own_words=answers.note,
             origin=self.origin,
             said_at=clock.acted_at(),
@@ -111,11 +114,11 @@ class StaffDesk:
         known = queries.select_known(self.room.situation).filter(queries.IS_NAMED)
         return queries.select_roots(known.filter(pk=self.pick.case_id)).first() if self.pick.case_id else None
 
-    def _list_people(self, answers: Answers, key: str, message: Message | None) -> Case:
+    def _list_people(self, answers: Answers, origin: CaseOrigin, reference: object, message: Message | None) -> Case:
         """Add the call's own row, so that a wrong pick can be undone, and return it."""
-        picked = self._find_picked()
+        picked = self._find_picked() or self._add_sender(answers)
         draft = self._describe(answers, picked)
-        row, is_new = new_cases.add_row(situation=self.room.situation, draft=draft, key=key)
+        row, is_new = new_cases.add_row(situation=self.room.situation, draft=draft, origin=origin, reference=reference)
         if not is_new:
             return row
         seen = {self.pick.seen_at, *self._adopt_alarms(row, picked, answers)}
@@ -127,17 +130,23 @@ class StaffDesk:
             self._follow_apart(row, picked, report)
             return row
         case = links.link(case=picked, other=row) if picked else Case.objects.get(pk=row.root_id)
-        if report.status or report.note or report.details:
+        if report.status or report.note or report.details or report.callback:
             case = reports.record(
                 case=row, report=replace(report, seen_at=case.status_at if case.status_at in seen else None)
             )
-        splits.name_absent(row=row, case=case, user=self.user)
         picks.drop_answered_questions(row, self.pick)
         if not (picked or answers.status) and (sure := comparisons.find_sure(Case.objects.get(pk=case.pk))):
             links.link(case=sure, other=row)
+        left_behind.join(case=row)
         row.refresh_from_db()
         self._ask_about_caller(row, answers)
         return row
+
+    def _add_sender(self, answers: Answers) -> Case | None:
+        """List the sender of the answered SMS, if the town has them on file and the answers are about them."""
+        found = senders.list_senders(self.answered) if self.answered and answers.is_own else []
+        own = [each for each in found if each.pk is None and person_names.is_same(each.name, answers.name)]
+        return new_cases.add_rows(situation=self.room.situation, rows=own)[0] if own else None
 
     def _adopt_alarms(self, row: Case, picked: Case | None, answers: Answers) -> set[datetime]:
         """The alarms of the answered conversation were about these people. Return their dates, as they were seen."""

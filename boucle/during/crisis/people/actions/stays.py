@@ -2,22 +2,26 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
+from dataclasses import replace
+from datetime import datetime
 from typing import Any
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import F, Q
 from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine, events, queries
-from boucle.during.cases.actions import links, listing, sharing, status
+from boucle.during.cases.actions import left_behind, links, listing, reports, sharing, status
+from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.engine.loans import Loan
 from boucle.during.cases.engine.standing import Lodging
-from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
-from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.cases.enums import CaseKind, CaseOrigin, CaseStatus, StatusSource
+from boucle.during.cases.models import Case, StatusUpdate, identify
 from boucle.during.crisis.models import Shelter, Stay
 from boucle.during.crisis.people.actions import new_cases
+from boucle.during.crisis.shelters import use
 from boucle.during.crisis.shelters.actions import register
-from boucle.during.crisis.shelters.queries import match_evacuated
+from boucle.during.crisis.shelters.queries import find_later_crisis, match_evacuated
 from boucle.during.crisis.signals.actions import outcomes
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -29,14 +33,19 @@ DESCRIBED = ("name", "name_key", "phones", "size")
 
 
 def find_stays(case_ids: Collection[int]) -> dict[int, Lodging | None]:
-    stays = list(Stay.objects.filter(case__in=case_ids))
+    """Return each row's line in a shelter's register, by its id. None: a later stay replaces it."""
+    dates = {"confirmed_at": F("shelter__confirmed_at"), "listed_until": F("case__situation__closed_at")}
+    stays = list(Stay.objects.filter(case__in=case_ids).annotate(**use.name_columns("shelter__"), **dates))
     shelters = Shelter.objects.filter(match_evacuated(), pk__in={stay.shelter_id for stay in stays})
     unsafe = dict(shelters.values_list("pk", "name"))
     return {stay.case_id or 0: None if stay.is_superseded else _describe(stay, unsafe) for stay in stays}
 
 
-def _describe(stay: Stay, unsafe: dict[int, str]) -> Lodging:
+def _describe(stay: Any, unsafe: dict[int, str]) -> Lodging:
+    lapses_at = use.find_lapse(stay, stay.arrived_at, stay.confirmed_at)
     return Lodging(
+        lapses_at=lapses_at,
+        has_lapsed=lapses_at is not None and lapses_at <= (stay.listed_until or clock.now()),
         size=stay.size,
         left_behind=stay.left_behind or 0,
         arrived_at=stay.arrived_at,
@@ -53,29 +62,30 @@ def record_stays(*, situation: Situation, stays: Sequence[Stay], user: User | No
     cases = Case.objects.select_related("situation__territory").in_bulk([stay.case_id for stay in stays])
     shelter_updates = StatusUpdate.objects.filter(case__in=cases, source=StatusSource.SHELTER)
     last = {each.case_id: each for each in shelter_updates.order_by("at", "pk")}
-    updates = []
+    news = []
     for stay in stays:
         case = cases[stay.case_id]
         before = last.get(case.pk)
         if before is not None and stay.name and not case.is_erased:
             _follow_correction(case, stay)
-        update = _build_stay_update(case, stay, is_first=before is None)
-        if before is None or (before.status, before.place) != (update.status, update.place):
-            # The register has the last word, even if a departure is learnt after a later transfer.
-            update.user, update.at = user, max(update.at, before.at) if before else update.at
-            updates.append(update)
-    StatusUpdate.objects.bulk_create(updates)
+        if report := _build_report(stay, before, user):
+            news.append((case, report))
+    saved = reports.record_all(news) if news else []
+    saved += status.refresh(cases.keys() - {case.pk for case, _report in news})
     linked = {case.merged_into_id for case in cases.values()}
-    for case in status.refresh(cases):
-        if case.pk in linked:
-            outcomes.end_lift(case=case)
-    _look_for_relatives([stay.case_id for stay in new if stay.case_id and stay.left_behind])
+    for case in (each for each in dict.fromkeys(saved) if each.pk in linked):
+        outcomes.end_lift(case=case)
+    for stay in (each for each in stays if each.left_behind and each.left_at is None):
+        _look_for_relatives(cases[stay.case_id])
+    if any(case.situation.is_closed for case in cases.values()):
+        pass_on_occupants()
 
 
-def _look_for_relatives(case_ids: list[int]) -> None:
-    """Those whom an arrival left behind may have given news already."""
-    for case in Case.objects.filter(pk__in=case_ids, similar_to=None, merged_into=None):
-        links.propose_links(case.situation, [case])
+def _look_for_relatives(row: Case) -> None:
+    """Find those whom an arrival left behind, who may be listed already: surely, or as a question."""
+    case = left_behind.join(case=row)
+    if case.similar_to_id is None:
+        links.ask_next_question(case.pk)
 
 
 def _list_stays(situation: Situation, stays: Sequence[Stay]) -> None:
@@ -89,7 +99,7 @@ def _list_stays(situation: Situation, stays: Sequence[Stay]) -> None:
 
 
 def _find_home(situation: Situation) -> Situation:
-    """A shelter outlives its crisis: its people go to the newest open one."""
+    """Return the crisis that lists a shelter's arrivals: its own, or the newest open one once that has closed."""
     newest = queries.select_overlapping(situation).order_by("pk").last() if situation.is_closed else None
     return newest or situation
 
@@ -119,27 +129,35 @@ def _keep_borrowed(case: Case, draft: Case) -> None:
 def _build_case(situation: Situation, stay: Stay) -> Case:
     identity = listing.describe(situation, stay.name, [stay.phone], stay.location, "")
     territory = new_cases.find_commune(situation, stay.location)
-    return Case(key=f"stay:{stay.form_key}", kind=CaseKind.HOUSEHOLD, territory=territory, size=stay.size, **identity)
+    return Case(
+        **identify(CaseOrigin.STAY, stay.form_key),
+        kind=CaseKind.HOUSEHOLD,
+        territory=territory,
+        size=stay.size,
+        **identity,
+    )
 
 
-def _build_stay_update(case: Case, stay: Stay, *, is_first: bool) -> StatusUpdate:
-    update = StatusUpdate(case=case, source=StatusSource.SHELTER)
+def _build_report(stay: Stay, before: StatusUpdate | None, user: User | None) -> Report | None:
+    """Return what the register now says of a stay, unless `before`, its last word on it, says the same."""
     if stay.left_at is None:
-        update.status = CaseStatus.ARRIVED
-        update.place = stay.shelter.name
-        update.at = stay.arrived_at if is_first else clock.acted_at()
+        at = clock.acted_at() if before else stay.arrived_at
+        report = Report(source=StatusSource.SHELTER, status=CaseStatus.ARRIVED, place=stay.shelter.name)
     else:
-        update.status = CaseStatus.LEFT
-        update.at = stay.left_at
-        update.note = site_gettext("Checked out of %(shelter)s.") % {"shelter": stay.shelter.name}
-    return update
+        at = stay.left_at
+        details = site_gettext("Checked out of %(shelter)s.") % {"shelter": stay.shelter.name}
+        report = Report(source=StatusSource.SHELTER, status=CaseStatus.LEFT, details=details)
+    if before and (before.status, before.place) == (report.status, report.place):
+        return None
+    # The register has the last word, even if a departure is learnt after a later transfer.
+    return replace(report, user=user, at=max(at, before.at) if before else at)
 
 
 def close_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
     """End the emergency of a shelter that was inside an evacuated zone."""
-    closed = {"status": CaseStatus.LEFT, "source": StatusSource.STAFF, "user": user, "at": clock.now()}
-    cases = Case.objects.filter(status__in=engine.GRAVE, key=f"shelter:{shelter.pk}")
-    status.add_updates([StatusUpdate(case=case, seen_at=case.status_at, **closed) for case in cases])
+    closed = Report(source=StatusSource.STAFF, status=CaseStatus.LEFT, user=user)
+    for case in Case.objects.filter(status__in=engine.GRAVE, **identify(CaseOrigin.SHELTER, shelter.pk)):
+        reports.record(case=case, report=replace(closed, seen_at=case.status_at))
 
 
 def pass_occupants_to_new_room(*, created: bool, raw: bool = False, **kwargs: Any) -> None:
@@ -158,14 +176,23 @@ def pass_on_occupants() -> int:
 
 @transaction.atomic
 def _pass_on(situation: Situation, stays: list[Stay]) -> int:
-    """Their links go with them, so that the new crisis does not look for a registered person who is in a shelter."""
+    """Share these stays' cases with the newest open crisis, which then need not look for them.
+
+    One that began after the closing gets only those whom the desk has seen since: the others may be home again.
+    """
     home = _find_home(situation)
-    if home.is_closed:
+    if later := find_later_crisis(situation):
+        stays = [each for each in stays if _was_seen_since(each, later.activated_at)]
+    if home.is_closed or not stays:
         return 0
     events.list_changing.send(Case, situation=home)
     sharing.share(situation=home, case_ids={stay.case.root_id for stay in stays if stay.case})
     record_stays(situation=home, stays=[stay for stay in stays if stay.case is None])
     return len(stays)
+
+
+def _was_seen_since(stay: Stay, start: datetime) -> bool:
+    return max(filter(None, [stay.arrived_at, stay.shelter.confirmed_at])) >= start
 
 
 def check_out(*, case: Case, user: User | None, **kwargs: Any) -> None:

@@ -13,6 +13,7 @@ from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.forms import SeenField
 from boucle.during.crisis.people.actions import new_cases
+from boucle.during.crisis.people.actions.new_cases import CaseDraft
 from boucle.during.crisis.people.display import DISPLACED, HABITABLE, OTHER_LABELS, UNANSWERED
 from boucle.during.mutual_aid.calls.views import CampaignForm
 from boucle.foundation.core.columns import fit
@@ -73,6 +74,26 @@ class StatusForm(forms.Form):
             note=data["note"][:MAX_NOTE_LENGTH],
             **{"source": data["source"] or StatusSource.STAFF, **author},
         )
+
+
+class DoorForm(StatusForm):
+    """A team's mark. On a whole street, it may say which household it is about."""
+
+    form_key = FormKeyField()
+    house = LineField(label=gettext_lazy("House number"), max_length=20, required=False)
+    name = LineField(label=gettext_lazy("Surname and first name"), max_length=120, required=False)
+    size = forms.IntegerField(label=gettext_lazy("Number of people"), min_value=1, max_value=9999, required=False)
+
+    @property
+    def is_about_household(self) -> bool:
+        """A street cannot refuse to leave, or need help: somebody in it does."""
+        data = self.cleaned_data
+        return bool(data["house"] or data["name"] or data["size"]) or data["status"] in engine.GRAVITY
+
+    def build_draft(self, street: Case) -> CaseDraft:
+        data = self.cleaned_data
+        address = f"{data['house']} {street.location.street or street.street}".strip()
+        return CaseDraft(kind=CaseKind.HOUSEHOLD, name=data["name"], size=data["size"], address=address)
 
 
 class CountsForm(forms.Form):

@@ -38,6 +38,7 @@ MAX_NOTE_LENGTH = 3000  # leaves room in a message for the answers that could no
 MAX_ADDRESS_LENGTH = 150  # leaves room for the commune
 MAX_QUOTED_LENGTH = 200
 OWN, OTHER, FIELD = "own", "other", "field"
+WHEREABOUTS = (What.TRANSPORT, What.STAYING, What.SAFE)  # residents are offered these only when asked for news
 NO_CALL_FOR_HELP = (What.UNHEARD, What.STAYING, What.SAFE)
 
 RESIDENT_ANSWERS = {
@@ -206,8 +207,12 @@ class ResidentForm(NewsForm, HelpRequestForm):
     # Any value is accepted, because a crisis may close while the form is open.
     crisis = forms.CharField(label=gettext_lazy("Which event is it about?"), required=False)
 
-    def __init__(self, *args: Any, running: list[Situation], **options: Any) -> None:
+    def __init__(self, *args: Any, running: list[Situation], asks_news: bool, **options: Any) -> None:
         super().__init__(*args, **options)
+        if not (asks_news or self["what"].value() in WHEREABOUTS):
+            # They are still accepted, because an order may end while the form is open.
+            offered = [each for each in RESIDENT_ANSWERS.items() if each[0] not in WHEREABOUTS]
+            self.fields["what"].widget = forms.RadioSelect(choices=offered)
         self.accept_whole_group()
         self.asks_crisis = len(running) > 1
         self.fields["crisis"].widget = forms.RadioSelect(choices=[(each.pk, each.located_name) for each in running])
@@ -238,6 +243,7 @@ class CallForm(NewsForm, PickForm):
         required=False,
     )
     message = IdField(required=False, widget=forms.HiddenInput)  # that the member turns into answers
+    answered_note = IdField(required=False, widget=forms.HiddenInput)  # likewise
     log = forms.BooleanField(label=gettext_lazy("Copy the details to the log"), required=False)
 
     def __init__(self, *args: Any, **options: Any) -> None:

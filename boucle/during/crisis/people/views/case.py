@@ -1,6 +1,7 @@
 """One case's page: everything to do, and everything known."""
 
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
@@ -11,8 +12,8 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.actions import links, reports
-from boucle.during.cases.enums import MESSAGE, REQUEST, CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.actions import links, notes, reports
+from boucle.during.cases.enums import MENTIONS, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.orders.actions import releases
 from boucle.during.crisis.people import channels, display, maps, timeline, work
@@ -23,7 +24,7 @@ from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.signals.actions import outcomes
 from boucle.during.crisis.views import RoomContext, render_room, room_view
 from boucle.foundation.core import form_pages, phones
-from boucle.foundation.core.params import get_post_int, get_seen
+from boucle.foundation.core.params import get_post_int, get_seen, parse_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -40,7 +41,9 @@ def case_detail(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponse
 
     def save_status(_data: dict[str, Any]) -> Case:
         report = form.build_report(user=ctx.user)
-        return outcomes.record_from_page(case=case, report=report, last_read=get_seen(request, "last_message") or 0)
+        saved = outcomes.record_from_page(case=case, report=report, last_read=get_seen(request, "last_message") or 0)
+        notes.mark_read(case=case, note_ids=[parse_int(each, 0) for each in request.POST.getlist("read")])
+        return saved
 
     def save_counts(data: dict[str, Any]) -> Case:
         values = {name: data.pop(name) for name in ("left", "arrived", "missing")}
@@ -61,6 +64,7 @@ def _render_case(
     is_calling = "calling" in request.GET
     context = {"form": form, "counts": counts, **_build_context(ctx, case)}
     context["is_from_queue"] = _is_from_queue(request, ctx)
+    context["is_calling"] = is_calling
     context["shows_form"] = is_calling or request.method == "POST"
     context["save_label"] = _("Save, and go to the next call") if is_calling else ""
     status = form_pages.get_form_status(counts if counts.is_bound else form)
@@ -85,6 +89,8 @@ def _redirect_after(request: HttpRequest, ctx: RoomContext, case: Case, asked: s
         messages.warning(request, message % {"status": CaseStatus(case.status).label})
         return redirect(url)
     messages.success(request, _("Saved: %(name)s.") % {"name": display.Row(case).title})
+    if queries.select_unread_notes(case).filter(is_flagged=True).exists():
+        return redirect(f"{url}?calling" if "calling" in request.GET else url)
     if case.status in engine.EMERGENCIES or case.kind == CaseKind.SITE:
         return redirect(url)
     if "calling" in request.GET:
@@ -100,7 +106,7 @@ def _is_from_queue(request: HttpRequest, ctx: RoomContext) -> bool:
 
 def _says_who(row: Case) -> bool:
     """A message without a name is in the history, and is unlinked from its signal's page."""
-    return bool(row.name) or row.origin not in (MESSAGE, REQUEST)
+    return bool(row.name) or row.origin not in MENTIONS
 
 
 def _asks_counts(case: Case) -> bool:
@@ -127,6 +133,8 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
         "similar": list(map(display.Row, similar)),
         "requests": channels.list_similar_requests(case),
         "events": events,
+        "notes": list(queries.select_unread_notes(case)),
+        "site": cases.filter(pk=case.site_id).first() if case.site_id else None,
         "read": f"?read={last_message}",
         "last_message": last_message,
         "work": work.load_work(case),
@@ -138,6 +146,24 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
         "usual": usual,
         "rare": rare,
     }
+
+
+@room_view("POST")
+def answer_note(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
+    """Say whether a note that awaited reading describes a danger, then go back to the work in hand."""
+    case = get_case(ctx, pk)
+    is_danger = request.POST.get("answer") == "danger"
+    author = reports.Report(source=StatusSource.STAFF, user=ctx.user)
+    note_id = get_post_int(request, "other")
+    answer = partial(notes.answer, case=case, note_id=note_id, is_danger=is_danger, author=author)
+    form_pages.run_with_message(request, _("Your changes are saved."), answer)
+    if is_danger:
+        return redirect("crisis:party", ctx.room.pk, case.pk)
+    if "calling" in request.POST:
+        return redirect_to_next_call(request, ctx)
+    if "is_call" in request.POST:
+        return redirect("crisis:call", ctx.room.pk)
+    return redirect("crisis:signals" if "from_queue" in request.POST else "crisis:people", ctx.room.pk)
 
 
 @room_view("POST")

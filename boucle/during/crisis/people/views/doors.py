@@ -5,6 +5,7 @@ from urllib.parse import urlencode
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.gzip import gzip_page
@@ -17,11 +18,12 @@ from boucle.during.crisis.forms import SeenField
 from boucle.during.crisis.models import Team
 from boucle.during.crisis.people import display, doors
 from boucle.during.crisis.people.actions import access, marks
-from boucle.during.crisis.people.forms.cases import StatusForm
+from boucle.during.crisis.people.forms.cases import DoorForm
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.teams import queries as teams_queries
 from boucle.during.crisis.teams.views import find_linked_team, render_closed
-from boucle.foundation.core import clock, form_pages, page_cache, params
+from boucle.foundation.core import clock, form_pages, page_cache
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.tasks.views import MAX_LISTED_TASKS, answer_task
 
 FORM_METHODS = ["GET", "HEAD", "POST"]
@@ -74,26 +76,43 @@ def door_detail(request: HttpRequest, pk: int, key: str, door: int) -> HttpRespo
     if case is None:
         raise Http404
     found = _build_door(team, case)
-    form = StatusForm(form_pages.get_post_data(request))
     back = f"{team.path}?{urlencode({'street': case.street})}#door-{case.pk}"
-
-    def mark(_data: dict[str, Any]) -> None:
-        marks.mark_door(
-            door=found,
-            report=form.build_report(source=StatusSource.DOOR, team=team.name),
-            seen={each.pk: SeenField().clean(request.POST.get(f"seen_at_{each.pk}")) for each in found.residents},
-            household_id=params.parse_int(request.POST.get("household"), 0),
-        )
+    questions = marks.select_questions(found, team.name)
+    if "answer" in request.POST:
+        is_danger = request.POST["answer"] == "danger"
+        marks.answer_question(door=found, team=team.name, note_id=get_post_int(request, "other"), is_danger=is_danger)
+        return redirect(back)
+    form = DoorForm(form_pages.get_post_data(request))
 
     def show() -> HttpResponse:
         if case.street not in team.streets:
             return _leave_door(form, back)
         access.log_access(situation=team.situation, cases=found.cases, user=None, team=team.name)
         context = {"form": form, "door": found, "row": found.row, "case": case, "back": back}
-        context |= {"usual": found.usual_marks, "rare": found.rare_marks}
+        context |= {"usual": found.usual_marks, "rare": found.rare_marks, "notes": list(questions)}
         return _render(request, "crisis/people/door.html", team, context, form_pages.get_form_status(form))
 
-    return form_pages.form_page(request, form, save=mark, next_url=back, render_form=show)
+    def find_next_url(marked: doors.Door) -> str:
+        is_asked = form.cleaned_data["note"] and marks.select_questions(marked, team.name).exists()
+        return reverse("crisis:door", args=[pk, key, marked.row.case.pk]) if is_asked else back
+
+    return form_pages.form_page(
+        request, form, save=lambda _data: _mark(request, form, team, found), next_url=find_next_url, render_form=show
+    )
+
+
+def _mark(request: HttpRequest, form: DoorForm, team: Team, door: doors.Door) -> doors.Door:
+    """Save the form, and return the door that it was about."""
+    report = form.build_report(source=StatusSource.DOOR, team=team.name)
+    if door.is_street and form.is_about_household:
+        street = door.row.case
+        key = form.cleaned_data["form_key"]
+        draft = form.build_draft(street)
+        met = marks.add_household(situation=team.situation, street=street, draft=draft, report=report, form_key=key)
+        return doors.Door(display.Row(met))
+    seen = {each.pk: SeenField().clean(request.POST.get(f"seen_at_{each.pk}")) for each in door.residents}
+    marks.mark_door(door=door, report=report, seen=seen, household_id=get_post_int(request, "household"))
+    return door
 
 
 def _build_doors_context(request: HttpRequest, team: Team) -> dict[str, Any]:
@@ -132,7 +151,7 @@ def _render(
     return page_cache.mark_private(render(request, template, shared | context, status=status))
 
 
-def _leave_door(form: StatusForm, back: str) -> HttpResponse:
+def _leave_door(form: DoorForm, back: str) -> HttpResponse:
     """Another team's door is not shown. After a refused mark, a redirect would say that it was saved."""
     if form.is_bound:
         form_pages.clean_or_refuse(form)

@@ -101,7 +101,7 @@ def _select_tab(situation: Situation, tab: str, tally: cases_tally.Tally) -> Que
     state = CaseState(tab)
     partly = [each.pk for each in people.filter(counts__isnull=False) if state in cases_tally.split_by_state(each)]
     is_listed = queries.match_state(state) | Q(pk__in=partly)
-    if state == CaseState.NO_NEWS and tally.in_doubt:
+    if state == CaseState.TO_CONFIRM and tally.in_doubt:
         is_listed |= queries.match_in_doubt()
     return queries.rank(people.filter(is_listed))
 
@@ -109,7 +109,7 @@ def _select_tab(situation: Situation, tab: str, tally: cases_tally.Tally) -> Que
 def _list_tabs(tally: cases_tally.Tally) -> list[Tab]:
     tabs = [Tab(ALL, pgettext("list of people", "All"))]
     for state, count in tally.states.items():
-        tabs.append(Tab(state.value, state.label, figures.format_state(tally, state) if count else ""))
+        tabs.append(Tab(state.value, state.label, str(count or "")))
     return tabs
 
 
@@ -126,8 +126,7 @@ def _list_work_tabs(situation: Situation, tally: cases_tally.Tally, current: str
 def _format_work(situation: Situation, tally: cases_tally.Tally, tab: str) -> str:
     if tab != NOT_HOME or not tally.rows[tab]:
         return str(tally.rows[tab] or "")
-    count, is_at_least = queries.count_not_home(situation)
-    return figures.format_count(count, figures.qualify(is_at_least=is_at_least, repeated=0))
+    return str(queries.count_not_home(situation))
 
 
 @room_view("GET")

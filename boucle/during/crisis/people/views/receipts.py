@@ -15,7 +15,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.orders.address_check import Answer, Verdict, find_order
 from boucle.during.crisis.people.actions import placing
 from boucle.during.crisis.people.actions.intake import Saved
-from boucle.during.crisis.people.answers import Answers
+from boucle.during.crisis.people.answers import Answers, What
 from boucle.during.crisis.people.forms.news import ResidentForm
 from boucle.during.crisis.signals.reporting.views import PAGES as REPORT_PAGES
 from boucle.during.crisis.signals.reporting.views import PHOTO_DROPPED
@@ -40,6 +40,8 @@ def render_receipt(
     if saved.proposal is None:
         assert saved.case is not None
         report = answers.build_report(StatusSource.SELF, must_leave=order.may_have_to_leave)
+        if answers.is_alarming and saved.case.status not in engine.EMERGENCIES:
+            warning = f"{_('Nobody has read your message yet. If a life is in danger, call 112.')} {warning}".strip()
         return _render_for_case(request, saved.case, order, may_wait=report.may_wait, warning=warning)
     context: dict[str, Any] = {
         "title": _("Tell the town hall"),
@@ -55,7 +57,7 @@ def render_receipt(
     pages = NEED_PAGES if saved.proposal.contribution.kind == "need" else REPORT_PAGES
     page = pages.render_receipt(request, saved.proposal, context)
     assert isinstance(page, HttpResponse)
-    return _add_order(page.text, {"answer": order, "is_in_danger": answers.is_alarming})
+    return _add_order(page.text, {"answer": order, "is_in_danger": answers.what == What.DANGER})
 
 
 def confirm_address(request: HttpRequest) -> HttpResponseBase:

@@ -15,6 +15,7 @@ from boucle.during.crisis.people.actions.resident_news import ResidentDesk
 from boucle.during.crisis.people.answers import What
 from boucle.during.crisis.people.forms import released
 from boucle.during.crisis.people.forms.news import ResidentForm
+from boucle.during.crisis.people.queries import asks_for_news
 from boucle.during.crisis.people.views import receipts
 from boucle.during.crisis.signals.reporting.views import PAGES as REPORT_PAGES
 from boucle.during.crisis.views import get_watched_territory
@@ -58,18 +59,12 @@ def declare(request: HttpRequest, slug: str) -> HttpResponseBase:
     posted = released.adapt(request.POST, released.read_declaration)
     if "prefill" in posted:  # from the address check, which must not put an address in a URL
         return _serve(request, place, None, {name: posted.get(name, "") for name in ("address", "spot", "what")})
-    return _serve(request, place, posted, {})
+    return _serve(request, place, posted, {"commune": request.GET.get("commune", "")[:MAX_COMMUNE_LENGTH]})
 
 
-def replace_request_form(request: HttpRequest, place: Territory) -> HttpResponseBase | None:
-    """Mutual aid's own form is shown outside a crisis, and always takes its own fields."""
-    if released.MARKER in request.POST:
-        return _serve(request, place, request.POST, {})
-    draft = request.POST.get("draft")  # a note of a neighbours' circle
-    if (request.method == "POST" and draft is None) or not situations_queries.list_overlapping(place):
-        return None
-    initial = {"text": draft, "what": What.NEED} if draft else {}
-    return _serve(request, place, None, initial | {"commune": request.GET.get("commune", "")[:MAX_COMMUNE_LENGTH]})
+def accept_queued_form(request: HttpRequest, place: Territory) -> HttpResponseBase | None:
+    """Take the crisis form at the URL of the neighbours' form, where earlier releases showed it during a crisis."""
+    return _serve(request, place, request.POST, {}) if released.MARKER in request.POST else None
 
 
 def _enter(request: HttpRequest, slug: str) -> Territory:
@@ -84,7 +79,8 @@ def _serve(
     running = situations_queries.list_overlapping(place)
     visitor = guard_rules.get_visitor(request)
     data = posted if request.method == "POST" else None
-    form = ResidentForm(data, request.FILES or None, territory=place, running=running, visitor=visitor, initial=initial)
+    options: dict[str, Any] = {"territory": place, "running": running, "visitor": visitor, "initial": initial}
+    form = ResidentForm(data, request.FILES or None, asks_news=asks_for_news(place), **options)
     if form.is_bound:
         guard_actions.record_submission(network=visitor.network)
     return form_pages.form_page(

@@ -10,17 +10,19 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.cases import queries
-from boucle.during.cases.models import Case
+from boucle.during.cases.actions import notes
+from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.enums import Origin, Urgency
 from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.orders.address_check import find_order
+from boucle.during.crisis.people import senders
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.people.actions.intake import Saved, take_answers
 from boucle.during.crisis.people.actions.staff_news import StaffDesk
-from boucle.during.crisis.people.answers import What, split_message
+from boucle.during.crisis.people.answers import What
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.forms import released
-from boucle.during.crisis.people.forms.news import FIELD, OWN, CallForm
+from boucle.during.crisis.people.forms.news import FIELD, OTHER, OWN, CallForm
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.views import RoomContext, build_page_context, room_view
 from boucle.during.mutual_aid.enums import LIFT_THEME
@@ -79,7 +81,9 @@ def _serve(request: HttpRequest, ctx: RoomContext, data: QueryDict | None, initi
     def find_next_url(saved: Saved) -> str:
         if saved.case and (form.cleaned_data["status"] or form.cleaned_data["message"]):
             return reverse("crisis:party", args=[ctx.room.pk, saved.case.root_id])
-        return reverse("crisis:board" if request.GET.get("back") == "overview" else "crisis:call", args=[ctx.room.pk])
+        is_asked = saved.case is not None and saved.case.updates.filter(is_unread=True).exists()
+        is_from_overview = request.GET.get("back") == "overview" and not is_asked
+        return reverse("crisis:board" if is_from_overview else "crisis:call", args=[ctx.room.pk])
 
     return form_pages.form_page(
         request,
@@ -111,6 +115,9 @@ def _save(request: HttpRequest, ctx: RoomContext, form: CallForm) -> Saved:
         follow_request=NEED_PAGES.build_private_path,
     )
     saved = take_answers(answers=answers, desk=desk)
+    if note_id := data["answered_note"]:
+        for case in queries.select_known(ctx.room.situation).filter(updates=note_id):
+            notes.mark_read(case=case.merged_into or case, note_ids=[note_id])
     messages.success(request, _describe(saved, ctx))
     has_order = order is not None and bool(order.sure_order or order.possible_orders)
     if has_order and answers.location.words and answers.what not in NOT_AT_HOME:
@@ -136,6 +143,8 @@ def _describe(saved: Saved, ctx: RoomContext) -> str:
 
 
 def _describe_signal(signal: Signal) -> str:
+    if signal.is_guessed:
+        return _("Saved as a possible danger, at the top of the queue. If a life is in danger, call 112 now.")
     if signal.urgency == Urgency.HIGH:
         return _("Saved as an emergency, at the top of the queue. If a life is in danger, call 112 now.")
     if signal.messages_count < 2:
@@ -145,20 +154,50 @@ def _describe_signal(signal: Signal) -> str:
 
 
 def _prefill(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
-    """`?message=` opens a message, `?lift=` asks a volunteer to drive a case, and `?what=` preselects an answer."""
+    """Return the form's first values.
+
+    `?message=` opens a message, with `&about=` if it is known whom it is about. `?lift=` asks a volunteer to drive a
+    case, `?note=` opens a note, and `?what=` preselects an answer.
+    """
+    chosen = {"what": request.GET["what"]} if "what" in request.GET else {}
+    known = queries.select_known(ctx.room.situation)
     if "message" in request.GET:
-        return _describe_message(or_404(ctx.room.messages.filter(pk=parse_int(request.GET["message"], 0)).first()), ctx)
+        message = or_404(ctx.room.messages.filter(pk=parse_int(request.GET["message"], 0)).first())
+        return chosen | _describe_message(message, ctx) | _describe_subject(message, request.GET.get("about", ""), ctx)
     if "lift" in request.GET:
-        known = queries.select_known(ctx.room.situation)
         case = or_404(known.filter(pk=parse_int(request.GET["lift"], 0)).first())
-        lift = {"what": What.NEED, "theme": LIFT_THEME, "caller": OWN, "phone": case.phones.partition("\n")[0]}
-        return lift | _describe_case(case, ctx)
-    return {"what": request.GET["what"]} if "what" in request.GET else {}
+        return {"theme": LIFT_THEME} | _describe_requester(case, ctx)
+    if "note" in request.GET:
+        notes = StatusUpdate.objects.filter(case__in=known.values("pk"))
+        note = or_404(notes.filter(pk=parse_int(request.GET["note"], 0)).first())
+        return {"text": note.note, "answered_note": note.pk} | _describe_note_subject(note, request, ctx)
+    return chosen
+
+
+def _describe_note_subject(note: StatusUpdate, request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
+    author = _describe_requester(note.case.merged_into or note.case, ctx)
+    if request.GET.get("about") != OTHER:
+        return author
+    return {"caller": OTHER, "phone": author["phone"], "what": What.DANGER if note.is_flagged else ""}
+
+
+def _describe_requester(case: Case, ctx: RoomContext) -> dict[str, Any]:
+    return {"what": What.NEED, "caller": OWN, "phone": case.phones.partition("\n")[0]} | _describe_case(case, ctx)
+
+
+def _describe_subject(message: Message, about: str, ctx: RoomContext) -> dict[str, Any]:
+    """`about` is "other", or the id of one of the SMS's senders. The one who is only on file has the id 0."""
+    if about == OTHER:
+        return {"caller": OTHER}
+    households = senders.list_senders(message) if about else []
+    sender = next((each for each in households if str(each.pk or 0) == about), None)
+    return {"caller": OWN} | _describe_case(sender, ctx) if sender else {}
 
 
 def _describe_message(message: Message, ctx: RoomContext) -> dict[str, Any]:
     sender = find_author_contact(message.contribution) if message.contribution else message.contact
-    initial = {"message": message.pk, **split_message(message.text), "address": message.place or message.signal.place}
+    initial: dict[str, Any] = {"message": message.pk, "text": message.text, "name": message.name, "size": message.size}
+    initial["address"] = message.place or message.signal.place
     if sender:
         lifecycle_actions.log_contact_access(contacts=[sender], reader=ctx.user)
         initial["phone"] = sender.phone
@@ -167,6 +206,8 @@ def _describe_message(message: Message, ctx: RoomContext) -> dict[str, Any]:
 
 
 def _describe_case(case: Case, ctx: RoomContext) -> dict[str, Any]:
+    if case.pk is None:
+        return {"name": case.name, "address": case.address}
     access.log_access(situation=ctx.room.situation, cases=[case], user=ctx.user)
     size = "" if case.is_at_least else case.headcount
     return {"case": str(case.pk), "name": case.name, "address": case.address, "size": size}

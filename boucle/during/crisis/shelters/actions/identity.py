@@ -4,12 +4,13 @@ Whether a pick or an answer comes from the desk or from the list of people, it i
 follow through the events of `cases`.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.during.cases import engine
@@ -22,16 +23,38 @@ from boucle.during.crisis import events, rules
 from boucle.during.crisis.models import Shelter, Stay
 from boucle.during.crisis.shelters import queries
 from boucle.during.crisis.shelters.actions import register
+from boucle.during.crisis.signals.actions import outcomes
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import person_names
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
-def apply_pick(*, household: Stay, user: User | None, pick: picks.Pick, **kwargs: Any) -> None:
-    """Link a new arrival to the case picked at the desk. One that the desk is not offered is ignored."""
+def identify_arrivals(*, households: Sequence[Stay], user: User | None, pick: picks.Pick, **kwargs: Any) -> None:
+    """Link each new arrival to the case picked at the desk, or else to the one that is surely its own."""
+    for household in households if pick != picks.Pick() else _select_with_lookalike(households):
+        _identify(household, user, pick)
+
+
+def _select_with_lookalike(households: Sequence[Stay]) -> QuerySet[Stay]:
+    stays = Stay.objects.filter(pk__in=[each.pk for each in households], case__similar_to__isnull=False)
+    return stays.select_related("shelter__room__situation").order_by("pk")
+
+
+def _find_sure_id(row: Case) -> int | None:
+    """Return the listed household that has an arrival's name, and its phone or its home, and is in no register."""
+    listed = row.similar_to
+    if listed is None or listed.kind == CaseKind.SITE or not person_names.is_same(row.name, listed.name):
+        return None
+    is_sure = row.location.is_same_home(listed.location) or cases_queries.find_sure_match(row) == listed
+    return listed.pk if is_sure and not _list_stays(listed) else None
+
+
+def _identify(household: Stay, user: User | None, pick: picks.Pick) -> None:
+    """A case that the desk is not offered is ignored."""
     row = Case.objects.get(stays=household)
     picks.drop_answered_questions(row, pick)
-    if (picked := _find_offered(household, user, pick.case_id)) is None:
+    if (picked := _find_offered(household, user, pick.case_id or _find_sure_id(row))) is None:
         return
     if picked.merged_into_id:  # an earlier line of the register, rather than the household or site that it is part of
         _replace(household, list(picked.stays.filter(is_superseded=False)))
@@ -51,6 +74,32 @@ def answer_question(*, household: Stay, user: User | None, pick: picks.Pick, is_
     else:
         links.separate(case=row, other=other)
         register.log(locked.shelter, site_gettext("Two similar entries are different households."), user)
+
+
+@transaction.atomic
+def answer_rescue(*, household: Stay, user: User | None, pick: picks.Pick, has_arrived: bool, last_read: int) -> None:
+    """Say whether everybody who was sought in a household has arrived. `pick` is the case that the page showed.
+
+    If the household is not linked to that case yet, it is first. `last_read` is the newest message that was shown.
+    """
+    locked = register.lock_household(household)
+    if locked.case and locked.case.root_id != pick.case_id:
+        answer_question(household=locked, user=user, pick=replace(pick, seen_at=None), is_same=True)
+    row = Case.objects.get(stays=household)
+    case = Case.objects.get(pk=row.root_id)
+    if case.status not in engine.GRAVE:
+        return
+    if pick.seen_at != case.status_at or not queries.has_wholly_arrived(case):
+        raise NotAllowedError(_("There is more recent news of this household. Read it first."))
+    report = reports.Report(source=StatusSource.SHELTER, seen_at=pick.seen_at, user=user)
+    if has_arrived:
+        arrival = replace(report, status=CaseStatus.ARRIVED, place=locked.shelter.name)
+        outcomes.record_from_page(case=row, report=arrival, last_read=last_read if user else 0)
+    else:
+        details = site_gettext("%(shelter)s: not everybody has arrived.") % {"shelter": locked.shelter.name}
+        reports.record(
+            case=case, report=replace(report, source=StatusSource.STAFF, status=case.status, details=details)
+        )
 
 
 @transaction.atomic
@@ -75,12 +124,10 @@ def _find_offered(household: Stay, user: User | None, case_id: int | None) -> Ca
 
 
 def _settle(household: Stay, case: Case, user: User | None, seen_at: datetime | None) -> None:
-    """End the emergency that the desk was shown, if the whole household is there."""
-    present = sum(stay.size for stay in _list_stays(case) if stay.left_at is None)
-    is_whole = case.kind != CaseKind.SITE and present >= case.headcount
+    """End the search that the desk was shown, if the whole household is there. A rescue needs `answer_rescue`."""
     stay = Stay.objects.select_related("case", "shelter").get(pk=household.pk)
     was_shown = case.status in engine.ENDED_BY_ARRIVAL and seen_at == case.status_at
-    if is_whole and was_shown and stay.case and stay.left_at is None:
+    if was_shown and stay.case and stay.left_at is None and queries.has_wholly_arrived(case):
         arrival = reports.Report(
             source=StatusSource.SHELTER, status=CaseStatus.ARRIVED, place=stay.shelter.name, seen_at=seen_at, user=user
         )

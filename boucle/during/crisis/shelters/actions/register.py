@@ -17,7 +17,7 @@ from django.utils.translation import ngettext
 from boucle.during.cases.actions.picks import Pick
 from boucle.during.cases.rules import NAME_RETENTION
 from boucle.during.crisis import actions, events, rules
-from boucle.during.crisis.enums import Channel, Direction, Origin
+from boucle.during.crisis.enums import Channel, Direction, MessageCategory, Origin
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Message, RegisterAccess, Shelter, Stay
 from boucle.during.crisis.queries import is_exercise
@@ -123,9 +123,8 @@ def check_in(
         saved.append(household)
     if count := sum(household.size for household in saved):
         events.stays_changed.send(Stay, situation=locked.room.situation, stays=saved, user=user)
-        if pick is not None:
-            events.case_picked.send(Stay, household=saved[0], user=user, pick=pick)
-            locked.refresh_from_db(fields=["occupancy", "peak"])
+        events.case_picked.send(Stay, households=saved, user=user, pick=pick or Pick())
+        locked.refresh_from_db(fields=["occupancy", "peak"])
         recount(locked, _describe_movement(count, is_arrival=True), user)
     return locked
 
@@ -183,7 +182,9 @@ def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID, user: Us
         external_id=signals_queries.build_message_id(key),
         place=fit(Message, "place", draft.address),
         contact=contact,
-        is_urgent=True,
+        own_words=draft.needs,
+        category=MessageCategory.REQUEST,
+        is_urgent=draft.is_urgent,
         entered_by=user,
     )
     ingest.ingest_messages(room=shelter.room, drafts=[message])
@@ -204,6 +205,17 @@ def update_household(*, household: Stay, user: User | None, draft: HouseholdDraf
         _report_danger(locked, draft, user)
     _copy_draft_fields(locked, draft)
     locked.save()
+    events.stays_changed.send(Stay, situation=locked.shelter.room.situation, stays=[locked], user=user)
+    recount(locked.shelter, site_gettext("Register corrected."), user)
+
+
+@transaction.atomic
+def resize(*, household: Stay, user: User | None, size: int, left_behind: int | None) -> None:
+    """Change how many people a line of the register has, and nothing else."""
+    locked = lock_household(household)
+    locked.size = size
+    locked.left_behind = left_behind
+    locked.save(update_fields=["size", "left_behind"])
     events.stays_changed.send(Stay, situation=locked.shelter.room.situation, stays=[locked], user=user)
     recount(locked.shelter, site_gettext("Register corrected."), user)
 
@@ -242,6 +254,17 @@ def _end_signal(household: Stay, user: User) -> None:
     signal = signals.first()
     if signal is not None and signal.messages.count() == 1 and not signal.tasks.open().exists():
         triage.end_signal(signal=signal, user=user, outcome=site_gettext("The needs of a household are met."))
+
+
+@transaction.atomic
+def confirm_register(*, shelter: Shelter, user: User | None) -> None:
+    """Record that everybody whom the register lists as present is still there."""
+    locked = lock_shelter(shelter)
+    locked.confirmed_at = clock.acted_at()
+    locked.save(update_fields=["confirmed_at"])
+    present = list(locked.households.filter(left_at=None).exclude(name=""))
+    events.stays_changed.send(Stay, situation=locked.room.situation, stays=present, user=user)
+    recount(locked, site_gettext("Register confirmed."), user)
 
 
 def log_access(*, households: Sequence[Stay], user: User | None, is_search: bool = False) -> None:

@@ -1,6 +1,7 @@
 """A shelter's register of households, for members and for staff who use its secret check-in link."""
 
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
@@ -31,7 +32,7 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import form_pages, page_cache, text
-from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.params import get_post_int, get_seen
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.documents.responses import send_document
 from boucle.foundation.situations.views import layout
@@ -129,7 +130,7 @@ def _serve_register(
     stays = shelter.households.filter(is_superseded=False).exclude(name="")
     household = stays.filter(pk=get_post_int(request, "household")).first()
     if post.get("do") not in (None, "edit"):
-        _run_household_command(request, household, user)
+        _run_command(request, shelter, household, user)
         return redirect(request.path)
     territory = shelter.room.situation.territory
     initial = household and {**vars(household), "location": household.location}
@@ -177,7 +178,8 @@ def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) ->
         listed = stays.order_by(needs_first, F("left_at").desc(nulls_first=True), "-id")
     page = Paginator(listed.select_related("case"), PAGE_SIZE).get_page(request.POST.get("page"))
     doubts = list(stays.filter(case__similar_to__isnull=False).select_related("case")[:PAGE_SIZE])
-    register.log_access(households=list({*page, *doubts}), user=user, is_search=search.is_bound)
+    sought = list(queries.select_still_sought(shelter).select_related("case")[:PAGE_SIZE])
+    register.log_access(households=list({*page, *doubts, *sought}), user=user, is_search=search.is_bound)
     registered = vulnerable.match_stays(_list_registered_people(shelter, user), page, shelter.territory.country)
     register_actions.log_view(people=registered, user=user)
     needs_another = shelter.closed_at or queries.load_orders(shelter).is_evacuated or shelter.is_full
@@ -185,7 +187,8 @@ def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) ->
         "registered": registered,
         "search": search,
         "page": page,
-        "doubts": doubts,
+        "doubts": [*sought, *doubts],
+        "must_confirm": queries.must_confirm_register(shelter),
         "member": user,
         "alternatives": queries.list_alternatives(shelter) if needs_another else [],
     }
@@ -233,16 +236,23 @@ def _flash_danger(request: HttpRequest) -> None:
     messages.warning(request, _("The note went to the crisis team as urgent. If a life is in danger, call 112 now."))
 
 
-def _run_household_command(request: HttpRequest, household: Stay | None, user: User | None) -> None:
+def _run_command(request: HttpRequest, shelter: Shelter, household: Stay | None, user: User | None) -> None:
+    if request.POST["do"] == "confirm":
+        confirm = partial(register.confirm_register, shelter=shelter, user=user)
+        form_pages.run_with_message(request, _("Register updated."), confirm)
+        return
     target: dict[str, Any] = {"household": household, "user": user}
     shown = PickForm(request.POST)
     shown.full_clean()
+    answer_rescue = partial(identity.answer_rescue, **target, last_read=get_seen(request, "last_message") or 0)
     commands: dict[str, Callable[[], object]] = {
         "leave": lambda: register.set_presence(**target, is_present=False),
         "return": lambda: register.set_presence(**target, is_present=True),
         "met": lambda: register.mark_needs_met(**target),
         "same": lambda: identity.answer_question(**target, pick=shown.build_pick(), is_same=True),
         "different": lambda: identity.answer_question(**target, pick=shown.build_pick(), is_same=False),
+        "arrived": lambda: answer_rescue(pick=shown.build_pick(), has_arrived=True),
+        "sought": lambda: answer_rescue(pick=shown.build_pick(), has_arrived=False),
         "unlink": lambda: identity.undo_link(**target),
     }
     if household is None or request.POST["do"] not in commands:

@@ -96,8 +96,12 @@ def reopen_denied(signal: Signal) -> None:
 
 def mark_message_as_new(message: Message, signal: Signal, suggested: Classification) -> None:
     """Mark a stored message as unread again, after its author corrected it or the optional danger model flagged it."""
-    message.is_unread, message.is_urgent = True, message.is_urgent or suggested.urgency == Urgency.HIGH
-    message.save(update_fields=["is_unread", "is_urgent"])
+    is_emergency, is_declared = rank_danger(suggested)
+    is_declared |= message.declares_danger
+    message.is_unread = True
+    message.is_urgent |= is_emergency
+    message.is_guessed = message.is_urgent and not is_declared
+    message.save(update_fields=["is_unread", "is_urgent", "is_guessed"])
     apply_new_information(signal, suggested, message.origin)
     signal.save(update_fields=FIELDS)
     live_actions.broadcast(signal.room.channel, what="signal", id=signal.pk, count=1)
@@ -135,7 +139,8 @@ def mark_understood(message: Message) -> None:
 def raise_to_emergency(message: Message) -> None:
     """Make a message an emergency, because its case is one: the signal is then their one open item."""
     message.is_urgent = True
-    message.save(update_fields=["is_urgent"])
+    message.is_guessed = False
+    message.save(update_fields=["is_urgent", "is_guessed"])
     signal = message.signal
     signal.urgency = Urgency.HIGH
     signal.reading = MessageCategory.REQUEST

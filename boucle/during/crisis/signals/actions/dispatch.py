@@ -4,13 +4,16 @@ from datetime import timedelta
 from typing import Any
 from uuid import uuid5
 
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.during.cases.engine import EMERGENCIES
+from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, events
-from boucle.during.crisis.enums import Origin, Priority, Urgency
+from boucle.during.crisis.enums import MessageCategory, Origin, Priority, Urgency
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Signal
+from boucle.during.crisis.signals import queries
 from boucle.during.crisis.signals.actions import attention, ingest
 from boucle.during.crisis.teams.actions import tasks
 from boucle.foundation.accounts.models import User
@@ -24,9 +27,17 @@ DELAY = timedelta(hours=4)
 
 
 def build_task_draft(signal: Signal, title: str, role: str) -> tasks_actions.TaskDraft:
-    is_rescue = signal.urgency == Urgency.HIGH or signal.messages.filter(case__status__in=EMERGENCIES).exists()
+    is_rescue = signal.urgency == Urgency.HIGH or _may_need_rescue(signal)
     due_at = clock.now() + (URGENT_DELAY if is_rescue else DELAY)
     return tasks_actions.TaskDraft(title=title, role=role, detail=signal.place, due_at=due_at, is_rescue=is_rescue)
+
+
+def _may_need_rescue(signal: Signal) -> bool:
+    """Return whether one of a signal's people is in an emergency, or has words that may describe a danger."""
+    cases = queries.select_cases(signal).values("pk")
+    rows = Case.objects.filter(Q(pk__in=cases) | Q(merged_into__in=cases))
+    is_feared = Q(needs__urgent_since__isnull=False) | Q(updates__is_unread=True, updates__is_flagged=True)
+    return rows.filter(Q(status__in=EMERGENCIES) | is_feared).exists()
 
 
 def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
@@ -62,7 +73,7 @@ def notify_assignees_of_move(*, signal: Signal, former: str) -> None:
 
 
 def ingest_task_note(*, task: Task, note: str, user: User | None = None, **kwargs: Any) -> None:
-    """Ingest a task note that reports danger as an urgent message, even if the situation is closed.
+    """Ingest a task note that the detector flags as a possible danger, even if the situation is closed.
 
     The message is added to the task's open signal, if there is one.
     """
@@ -73,7 +84,8 @@ def ingest_task_note(*, task: Task, note: str, user: User | None = None, **kwarg
         origin=Origin.FIELD,
         external_id=f"task:{uuid5(task.uid, note)}",  # a phone on a bad network may send the same note twice
         place=task.signals.values_list("place", flat=True).first() or "",
-        is_urgent=True,
+        own_words=note,
+        category=MessageCategory.REQUEST,
         entered_by=user,
         signal_id=own.values_list("pk", flat=True).first(),
     )

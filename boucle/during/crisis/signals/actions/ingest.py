@@ -11,11 +11,11 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.during.cases.models import Case
-from boucle.during.crisis import actions, events
+from boucle.during.crisis import actions
 from boucle.during.crisis.enums import MessageCategory, Origin, Urgency, VerificationLevel
 from boucle.during.crisis.models import Message, Room, Signal, Source
 from boucle.during.crisis.signals import classifier, queue, similarity_index
-from boucle.during.crisis.signals.actions import attention, indexing, source_counts
+from boucle.during.crisis.signals.actions import attention, indexing, source_counts, verification
 from boucle.during.crisis.signals.classifier import GeocodedPlace
 from boucle.during.crisis.signals.engine.grouping import SignalIndex
 from boucle.during.crisis.signals.engine.tokenizer import TextFeatures
@@ -60,6 +60,8 @@ class MessageDraft:
     signal_id: int | None = None  # None: group by similarity
     category: MessageCategory | None = None  # as its author answered
     case: Case | None = None
+    name: str = ""  # of the people concerned, if no case holds them
+    size: int | None = None
     own_words: str | None = None  # what the danger detector reads, if a form added words to them
 
 
@@ -182,7 +184,7 @@ def _save_alone(message: Message, classification: classifier.Classification, eme
     if emergency:
         if signal.ungrouped_since is None:
             indexing.index_signals(room, [(signal, emergency.features)])
-        events.emergencies_received.send(Message, room=room, messages=[message])
+        verification.reopen_denials_of_messages(room, [message])
     live_actions.broadcast(room.channel, what="signal", id=signal.pk, count=1)
 
 
@@ -264,9 +266,8 @@ def _create_messages(room: Room, items: list[AnalysedDraft], candidates: SignalI
         room, ((message.signal, item.features) for message, item in zip(messages, items, strict=True))
     )
     source_counts.count_new_messages({signal.pk: signal for signal in signals.values()}, messages)
-    events.emergencies_received.send(
-        Message, room=room, messages=[each for each in messages if each.is_urgent and each.origin in DIRECT_ORIGINS]
-    )
+    emergencies = [each for each in messages if each.is_urgent and each.origin in DIRECT_ORIGINS]
+    verification.reopen_denials_of_messages(room, emergencies)
     live_actions.broadcast(room.channel, what="signal", id=messages[-1].signal_id, count=len(messages))
     return messages
 
@@ -350,4 +351,7 @@ def _build_message(
         photo=draft.photo,
         is_unread=placement.is_news,
         is_urgent=classification.urgency == Urgency.HIGH,
+        is_guessed=classification.is_guessed,
+        name=draft.name,
+        size=draft.size,
     )

@@ -68,9 +68,10 @@ def end_with_news(
 
 @transaction.atomic
 def record_from_page(*, case: Case, report: Report, last_read: int) -> Case:
-    """Record news from a case's page. Accounting for it also reads the messages up to `last_read`, which it showed."""
+    """Record news from a page that showed the case's messages up to `last_read`. Accounting for it also reads them."""
     if report.status in SETTLED and report.seen_at == case.status_at:
-        shown = Message.objects.filter(cases_queries.match_group(case, "case__"), is_unread=True, pk__lte=last_read)
+        is_about = cases_queries.match_group(case.merged_into or case, "case__")
+        shown = Message.objects.filter(is_about, is_unread=True, pk__lte=last_read)
         for message in shown.select_related("signal__room").defer("photo").order_by("room_id", "pk"):
             actions.lock_room(message.signal.room)
             message.signal.refresh_from_db()
@@ -118,6 +119,8 @@ def _read_own_notes(task: Task) -> None:
 def follow_report(*, case: Case, former_status: str, report: Report, **kwargs: Any) -> None:
     """Settle what is open about a case, once a member or a shelter's desk has accounted for it."""
     is_check_in = report.source == StatusSource.SHELTER
+    if is_check_in and report.seen_at is None:  # the desk was shown nothing: see `end_lift`
+        return
     if case.status not in SETTLED or case.status != report.status or not (report.user or is_check_in):
         return
     # Being well does not answer a request for medicine, and neither does news that was already known.

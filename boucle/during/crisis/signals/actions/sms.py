@@ -1,5 +1,6 @@
 """Receive residents' SMS in a crisis room, or else as a request for staff to review, and reply to them."""
 
+from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 from uuid import UUID
@@ -11,9 +12,9 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.models import Recipient
 from boucle.during.cases.engine import EMERGENCIES
 from boucle.during.cases.engine.sms_answers import read_sms_answer
-from boucle.during.cases.enums import CaseStatus
+from boucle.during.cases.enums import CaseOrigin, CaseStatus
 from boucle.during.cases.models import Case
-from boucle.during.crisis import actions, events, rules
+from boucle.during.crisis import actions, rules
 from boucle.during.crisis.enums import MessageCategory, Origin
 from boucle.during.crisis.models import AlertSubscriber, Message, Reply, Signal
 from boucle.during.crisis.signals import queue, routing, senders
@@ -44,30 +45,81 @@ CONVERSATION_PERIOD = timedelta(hours=6)
 MAX_REPLY_LENGTH = 450  # three SMS
 
 
-def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
-    """Route an SMS to the crisis room of its sender's territory, or to staff review if no crisis covers it.
+@dataclass(frozen=True)
+class Destination:
+    place: Territory
+    is_known: bool  # the sender's territory, rather than a default
+    conversation: Message | None  # the message about which staff asked this number something
+    situation: Situation | None
 
-    An SMS from an unknown number goes to the group of the newest crisis, and is offered to every other room. Returns
-    False if no territory can receive the SMS.
+
+def find_destination(sms: IncomingSms) -> Destination | None:
+    """Return the crisis of the sender's territory, if any. Return None if no territory can receive the SMS.
+
+    An SMS from an unknown number goes to the group of the newest crisis.
     """
-    text = message.text or _("An SMS without text.")
-    known = _find_sender_territory(message)
+    known = _find_sender_territory(sms)
     place = known or _find_default_group()
     if place is None:
-        return False
-    conversation = _find_conversation(message.number)
-    situation = conversation.room.situation if conversation else _choose_situation(place, message.number, text)
-    item: Signal | Need
-    if situation is None:
-        item = _submit_for_review(place, message.number, text)
-        messages_actions.answer_sms(message=message, territory=place, is_emergency=detector.may_be_in_danger(text))
-    else:
-        received = _ingest_in_room(message, text, situation, conversation)
-        _answer(message, received, known or situation.territory)
-        item = received.signal
-    if conversation is None:
-        events.others_concerned.send(type(item), item=item, place=known)
-    return True
+        return None
+    conversation = _find_conversation(sms.number)
+    situation = conversation.room.situation if conversation else _choose_situation(place, sms.number, sms.text)
+    return Destination(place, known is not None, conversation, situation)
+
+
+def ingest_sms(*, sms: IncomingSms, destination: Destination, sender: Case | None) -> Message:
+    """Save an SMS as a message of its crisis. Only the word "help" declares a danger: other words may suggest one."""
+    situation = destination.situation
+    assert situation is not None
+    room = actions.get_or_create_room(situation)
+    name = _describe_sender(sms.number, situation.territory, sender)
+    answer = read_sms_answer(sms.text)
+    draft = MessageDraft(
+        _get_text(sms),
+        Origin.SMS,
+        external_id=str(sms.pk),
+        author=sms.number,
+        contact=calls.create_sender_contact(room, name=name, phone=sms.number),
+        is_urgent=answer == CaseStatus.HELP,
+        category=MessageCategory.NOISE if answer in (CaseStatus.LEFT, CaseStatus.WARNED) else None,
+        signal_id=destination.conversation.signal_id if destination.conversation else None,
+    )
+    [received] = ingest_messages(room=room, drafts=[draft])
+    return received
+
+
+def submit_for_review(*, sms: IncomingSms, territory: Territory) -> Need:
+    """Save an SMS that no crisis covers as a request for help, and tell its sender that it arrived."""
+    text = _get_text(sms)
+    name = _describe_sender(sms.number, territory, None) or _("Sender of the SMS")
+    proposed = needs_actions.submit_need(
+        territory=territory,
+        content={"title": _("SMS received outside a crisis"), "text": text, "territory": territory.code},
+        contact=ContactDetails(name=name, phone=sms.number),
+        follow=None,
+        needs_review=True,
+    )
+    messages_actions.answer_sms(message=sms, territory=territory, is_emergency=detector.may_be_in_danger(text))
+    return proposed.contribution.need
+
+
+def acknowledge(*, sms: IncomingSms, message: Message, territory: Territory, instruction: str = "") -> None:
+    """Tell a sender that their SMS arrived, with their own `instruction` unless they plainly call for help.
+
+    The crisis team's own texts get no receipt, unless they may be an emergency.
+    """
+    is_called_out = Recipient.objects.filter(sms__number=sms.number, activation__ended_at=None).exists()
+    if is_called_out and not message.is_urgent:
+        return
+    is_call_for_help = message.declares_danger or (message.is_urgent and detector.is_plain_danger(message.text))
+    answer = messages_actions.answer_sms(
+        message=sms,
+        territory=territory,
+        is_emergency=message.is_urgent,
+        instruction="" if is_call_for_help else instruction,
+    )
+    if answer:
+        Reply.objects.create(message=message, text=answer[0], sms=answer[1], at=clock.now())
 
 
 def may_be_emergency(*, text: str, **kwargs: Any) -> bool:
@@ -98,6 +150,10 @@ def reply_to_sender(*, message: Message, user: User, text: str, key: UUID) -> No
     )
 
 
+def _get_text(sms: IncomingSms) -> str:
+    return sms.text or _("An SMS without text.")
+
+
 def _find_sender_territory(message: IncomingSms) -> Territory | None:
     """Return the territory that last texted the number, or the one that has it on file if that is more precise."""
     last = sms_queries.find_last_territory(message)
@@ -123,26 +179,6 @@ def _choose_situation(place: Territory, number: str, text: str) -> Situation | N
     return None if situation is None or situation.is_closed else situation
 
 
-def _ingest_in_room(sms: IncomingSms, text: str, situation: Situation, conversation: Message | None) -> Message:
-    room = actions.get_or_create_room(situation)
-    contact = calls.create_sender_contact(
-        room, name=_describe_sender(sms.number, situation.territory), phone=sms.number
-    )
-    draft = MessageDraft(
-        text,
-        Origin.SMS,
-        external_id=str(sms.pk),
-        author=sms.number,
-        contact=contact,
-        is_urgent=detector.is_plain_danger(text),  # an SMS has no box to tick, so its words declare the danger
-        category=MessageCategory.NOISE if read_sms_answer(text) in (CaseStatus.LEFT, CaseStatus.WARNED) else None,
-        signal_id=conversation.signal_id if conversation else None,
-    )
-    [received] = ingest_messages(room=room, drafts=[draft])
-    events.sms_received.send(Message, message=received, number=sms.number)
-    return received
-
-
 def _find_conversation(number: str) -> Message | None:
     """Return the message about which we lately asked this number something, if its signal is still open."""
     asked = Reply.objects.filter(
@@ -156,25 +192,18 @@ def _find_conversation(number: str) -> Message | None:
     return reply.message if reply else None
 
 
-def _answer(incoming: IncomingSms, message: Message, territory: Territory) -> None:
-    """The crisis team's own texts get no receipt, unless they may be an emergency."""
-    is_called_out = Recipient.objects.filter(sms__number=incoming.number, activation__ended_at=None).exists()
-    if is_called_out and not message.is_urgent:
-        return
-    if answer := messages_actions.answer_sms(message=incoming, territory=territory, is_emergency=message.is_urgent):
-        Reply.objects.create(message=message, text=answer[0], sms=answer[1], at=clock.now())
-
-
-def _describe_sender(number: str, territory: Territory) -> str:
+def _describe_sender(number: str, territory: Territory, listed: Case | None) -> str:
     """Return a label for the owner of a phone number, or "" if the owner is unknown.
 
     A member of the crisis team is labelled by function and name. Anybody else is labelled by name and address, taken
-    from the register of vulnerable people or from the alert subscribers.
+    from the list of people, the register of vulnerable people or the alert subscribers.
     """
     called = Recipient.objects.filter(sms__number=number, activation__ended_at=None).last()
     if called is not None:
         name = called.contact.name if called.contact else ""
         return fit(Contact, "name", f"{called} {name}".strip())
+    if listed and listed.name and listed.origin != CaseOrigin.REGISTER:  # reading the register is logged
+        return _label_resident(listed.name, listed.address)
     if person := register_sms.identify_sender(number=number, territory=territory):
         return _label_resident(person.contact.name, person.contact.street)
     subscribers = AlertSubscriber.objects.filter(territories_queries.match_within([territory.pk]), destination=number)
@@ -185,15 +214,3 @@ def _describe_sender(number: str, territory: Territory) -> str:
 def _label_resident(name: str, address: str) -> str:
     short_name = name[:30]  # leaves room for the address, which rescuers need more
     return fit(Contact, "name", ", ".join(filter(None, [short_name, address])))
-
-
-def _submit_for_review(territory: Territory, number: str, text: str) -> Need:
-    title = _("SMS received outside a crisis")
-    proposed = needs_actions.submit_need(
-        territory=territory,
-        content={"title": title, "text": text, "territory": territory.code},
-        contact=ContactDetails(name=_describe_sender(number, territory) or _("Sender of the SMS"), phone=number),
-        follow=None,
-        needs_review=True,
-    )
-    return proposed.contribution.need

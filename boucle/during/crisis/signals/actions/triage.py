@@ -46,15 +46,7 @@ def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> 
     former_urgency = locked.urgency
     was_open = locked.is_open
     former_place = locked.place
-    for name, values in CHOICE_FIELDS.items():
-        if name in changes:
-            if changes[name] not in values:
-                raise NotAllowedError(_("Select values from the lists."))
-            setattr(locked, name, int(changes[name]) if name == "urgency" else changes[name])
-    _update_coordinates(locked, changes)
-    for name, max_length in TEXT_FIELD_LIMITS.items():
-        if name in changes:
-            setattr(locked, name, core_text.clean_line(changes[name])[:max_length] or getattr(locked, name))
+    _set_fields(locked, changes)
     # A signal classified as noise stays unsorted until a person submits a category for it.
     locked.is_sorted = locked.is_sorted or "reading" in changes or locked.reading != MessageCategory.NOISE
     if was_open and not locked.is_open and locked.urgency == former_urgency == Urgency.HIGH:
@@ -69,7 +61,8 @@ def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> 
             mentions.lift_alarm(rows=queries.select_rows(locked))
     elif locked.urgency == Urgency.HIGH > former_urgency and locked.reading == MessageCategory.NOISE:
         locked.reading = MessageCategory.REQUEST
-    locked.is_guessed = locked.is_guessed and "urgency" not in changes
+    if "urgency" in changes:
+        _settle_guess(locked)
     locked.save(update_fields=[*CHOICE_FIELDS, *TEXT_FIELD_LIMITS, "lat", "lon", "is_sorted", "is_guessed"])
     dispatch.notify_address_change(signal=locked, former=former_place)
     attention.mark_read(locked)
@@ -77,6 +70,26 @@ def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> 
         _ring_colleagues(locked, user)
     live_actions.broadcast(locked.room.channel, what="signal", id=locked.pk, count=0)
     return locked
+
+
+def _set_fields(locked: Signal, changes: Mapping[str, str]) -> None:
+    for name, values in CHOICE_FIELDS.items():
+        if name not in changes:
+            continue
+        if changes[name] not in values:
+            raise NotAllowedError(_("Select values from the lists."))
+        setattr(locked, name, int(changes[name]) if name == "urgency" else changes[name])
+    _update_coordinates(locked, changes)
+    for name, max_length in TEXT_FIELD_LIMITS.items():
+        if name in changes:
+            setattr(locked, name, core_text.clean_line(changes[name])[:max_length] or getattr(locked, name))
+
+
+def _settle_guess(locked: Signal) -> None:
+    """Put the urgency that a member chose in the place of the detector's, for the messages that they have seen."""
+    guessed = locked.messages.filter(is_guessed=True).exclude(pk__in=attention.select_unseen(locked).values("pk"))
+    guessed.update(is_guessed=False, is_urgent=locked.urgency == Urgency.HIGH)
+    locked.is_guessed = False
 
 
 def _ring_colleagues(locked: Signal, user: User) -> None:

@@ -209,7 +209,7 @@ def suspend_denial(reopened: Signal, **kwargs: Any) -> None:
     notifications.cancel_unsent_verdict_emails(reopened)
 
 
-def reopen_denials_of_messages(room: Room, messages: Collection[Message], **kwargs: Any) -> None:
+def reopen_denials_of_messages(room: Room, messages: Collection[Message]) -> None:
     """Reopen the denied signals that these messages resemble, even if the messages joined another signal."""
     if messages:
         _reopen_similar(contradictions.list_message_denials(room, messages))

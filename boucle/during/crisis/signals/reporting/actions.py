@@ -9,8 +9,9 @@ from uuid import UUID
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
-from boucle.during.cases.actions import listing
+from boucle.during.cases.actions import listing, reports
 from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, events
 from boucle.during.crisis.enums import MessageCategory, Origin
@@ -47,6 +48,8 @@ def submit_observation(
     is_urgent: bool = False,
     location: Address | None = None,
     about: tuple[Case, Report] | None = None,
+    name: str = "",
+    size: int | None = None,
 ) -> lifecycle_actions.ProposalResult:
     """Store a report in the room that `route` must have. `author` identifies one who left no phone or email."""
     situation = route.situation
@@ -56,8 +59,8 @@ def submit_observation(
 
     def prepare(report: Contribution) -> Callable[[lifecycle_actions.ProposalResult], None]:
         draft = _build_draft(report, situation, contact.phone or contact.email or author, is_urgent)
-        draft = replace(draft, location=location._replace(words=draft.place) if location else None)
-        saves = _prepare_saves(room, draft, reading, about)
+        address = location._replace(words=draft.place) if location else None
+        saves = _prepare_saves(room, replace(draft, location=address, name=name, size=size), reading, about)
         return partial(_complete_report, route, photo, follow if contact.email else None, saves)
 
     return lifecycle_actions.propose(
@@ -138,26 +141,30 @@ def correct_observation(
     photo: EncodedImage | None,
     by: rules.Principal,
     seen: int | None,
-    is_urgent: bool = False,
+    is_in_danger: bool | None = None,
 ) -> None:
+    """Save an author's correction, as news. A danger that they do not take back is declared again."""
     revised = lifecycle_actions.revise(contribution=contribution, content=content, by=by, seen=seen)
     _save_photo(contribution, photo)
     for message in _lock_messages(contribution).select_related("room__situation"):
-        _correct_message(message, revised, is_urgent=is_urgent)
+        _correct_message(message, revised, is_in_danger=is_in_danger)
 
 
 def update_outdated_messages(contribution: Contribution) -> None:
     """Apply to a report's messages a correction that they missed. Call this inside a transaction."""
     for message in _lock_messages(contribution).select_related("room__situation"):
         if (message.text, message.place) != (contribution.text, _format_place(contribution, message.room.situation)):
-            _correct_message(message, contribution, is_urgent=False)
+            _correct_message(message, contribution, is_in_danger=False)
 
 
-def _correct_message(message: Message, report: Contribution, *, is_urgent: bool) -> None:
+def _correct_message(message: Message, report: Contribution, *, is_in_danger: bool | None) -> None:
+    is_urgent = message.declares_danger if is_in_danger is None else is_in_danger
     place = _format_place(report, message.room.situation)
     membership.correct_message(
         message=message, text=report.text, place=place, lat=report.lat, lon=report.lon, is_urgent=is_urgent
     )
+    if is_urgent and message.case:
+        reports.record(case=message.case, report=Report(source=StatusSource.SIGNAL, status=CaseStatus.HELP))
 
 
 def sync_after_transition(transition_id: int) -> None:

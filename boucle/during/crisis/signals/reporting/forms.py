@@ -74,6 +74,9 @@ class CorrectReportForm(AddressChoiceForm, PlaceForm, DangerForm, VersionedForm)
     def may_be_in_danger(self) -> bool:
         return self.declares_danger or detector.may_be_in_danger(self._get_input("text")[: 2 * MAX_TEXT_LENGTH])
 
+    def get_danger_answer(self) -> bool | None:
+        return {"yes": True, "no": False}.get(self.cleaned_data.get("in_danger", ""))
+
     def _get_input(self, name: str) -> str:
         return core_text.clean(str(self.data.get(name) or ""))
 

@@ -81,7 +81,7 @@ class ReportPages(ContributionPages):
             photo=cleaned["photo"],
             by=by,
             seen=cleaned["seen"],
-            is_urgent=form.may_be_in_danger,
+            is_in_danger=form.get_danger_answer(),
         )
 
     def handle_confirmation(

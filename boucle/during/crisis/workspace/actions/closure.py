@@ -57,6 +57,7 @@ def close_situation(*, situation: Situation, user: User, choices: ClosingChoices
         closed = close.close_situation(situation=situation, by=user, hand_over=with_matched_offers(situation, choices))
     closing.leave_crisis(closed)
     stays.pass_on_occupants()
+    occupants.refresh_stays(room)
     notices_actions.archive_denials(situation=closed)
     retention.update_retention_holds()
     return closed

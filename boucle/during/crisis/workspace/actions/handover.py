@@ -3,7 +3,6 @@
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.activation.actions import activations
 from boucle.during.crisis import actions
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import LogEntry, Room, Seat
@@ -32,7 +31,6 @@ def take_over_role(*, room: Room, user: User, role: str, seat: Seat | None) -> L
     if previous is not None:
         locked.seats.filter(pk=previous.pk, until=None).update(until=clock.now())
     actions.take_seat(room=locked, user=user, role=role)
-    activations.mark_present(situation_id=room.pk, user=user)
     template = _("Handover, %(role)s. Open at this moment: %(open)s.")
     text = template % {"role": role, "open": queries.load_handover(locked).summary}
     return entries.create_entry(room=locked, draft=entries.build_internal_draft(text), user=user, role=role)
@@ -43,7 +41,6 @@ def take_role(*, room: Room, user: User, role: str) -> None:
     """Give a role to the user without replacing anybody, and log the change."""
     held = actions.lock_room(room).seats.filter(user=user, until=None).first()
     seat = actions.take_seat(room=room, user=user, role=role)
-    activations.mark_present(situation_id=room.pk, user=user)
     if seat != held and not room.situation.is_closed:
         text = _("%(name)s takes the role: %(role)s.") % {"name": user, "role": seat.role}
         entries.create_entry(room=room, draft=entries.build_internal_draft(text), user=user, role=seat.role)

@@ -8,7 +8,6 @@ from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
 
 from boucle.during.crisis import queries, rules
-from boucle.during.crisis.group import queries as group_queries
 from boucle.during.crisis.maps import places
 from boucle.during.crisis.open_items import worklist
 from boucle.during.crisis.open_items.actions import readings
@@ -74,7 +73,7 @@ def _render_live(ctx: RoomContext) -> _Live:
     items = worklist.select_items(room.situation)
     counts = worklist.count_crisis_tabs(room.situation)
     rows = worklist.list_rows(items, room.situation, limit=MAX_ROWS)
-    event = group_queries.load_event(room.situation) if group_queries.list_commune_crises(room.situation) else None
+    event = key_figures.find_event(room.situation)
     context = {
         "room": room,
         "is_exercise": queries.is_exercise(room),

@@ -77,7 +77,7 @@ def _add_worries(callee: Callee, case: Case) -> None:
     known: dict[str, Any] = {"case": case, "source": StatusSource.CALL, "at": last_at}
     updates = [StatusUpdate(is_unanswered=True, **known) for _call in range(callee.unanswered - case.unanswered)]
     if callee.outcome == Outcome.EMERGENCY and case.status not in engine.EMERGENCIES:
-        updates.append(StatusUpdate(status=CaseStatus.HELP, note=callee.heard, **known | {"at": clock.now()}))
+        updates.append(StatusUpdate(**known | _describe_emergency(callee) | {"at": clock.now()}))
     elif callee.outcome == Outcome.VISIT and callee.phones:
         updates.append(StatusUpdate(asks_visit=True, note=callee.heard, **known))
     elif callee.outcome == Outcome.AGAIN and not callee.unanswered and case.status_at is None:
@@ -89,6 +89,15 @@ def _add_worries(callee: Callee, case: Case) -> None:
     if callee.needs_help and callee.owner_id:
         claimed = Case.objects.filter(pk__in=(case.pk, case.root_id))
         claimed.update(taken_by=callee.owner_id, taken_until=callee.attention_at)
+
+
+def _describe_emergency(callee: Callee) -> dict[str, Any]:
+    """Return the status that a caller declared, or else the words that made the detector ring, to be read."""
+    attempts = callee.attempts.exclude(note="").order_by("at")
+    declared = callee.attempts.filter(outcome__in=(Outcome.EMERGENCY, Outcome.VISIT), user__isnull=False)
+    if declared.exists() or not attempts:
+        return {"status": CaseStatus.HELP, "note": callee.heard}
+    return {"note": "\n".join(each.note for each in attempts), "is_unread": True, "is_flagged": True}
 
 
 def take_back(callees: QuerySet[Callee]) -> int:

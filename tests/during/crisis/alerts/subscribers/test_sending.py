@@ -121,7 +121,7 @@ def test_landlines_and_failures_make_the_call_list(crew, residents, gateway, cli
         client.post(f"/room/{crew.room.pk}/alerts/{alert.pk}/calls/", {"call": call.pk, "do": action})
     [group] = list_open_items(user=crew.mayor, kind="alert_calls")
     assert group.items[0].status == "1 personne à appeler"
-    assert sorted(alert.calls.values_list("case__status", flat=True)) == ["to_warn", "warned", "warned"]
+    assert sorted(alert.calls.values_list("case__status", flat=True)) == ["to_warn", "well", "well"]
     with clock.freeze(clock.now() + timedelta(minutes=1)):
         later = send(crew)
         work()

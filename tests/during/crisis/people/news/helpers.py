@@ -63,7 +63,7 @@ def list_items(crew):
     """Return the kind of each item about people, with a mark if it is an emergency."""
     items = [item for group in list_open_items(situation=crew.room.situation) for item in group.items]
     kinds = (item.key.partition(":")[0] + "!" * item.is_urgent for item in items)
-    return sorted(each for each in kinds if each.startswith(("party", "signal", "need")))
+    return sorted(each for each in kinds if each.startswith(("party", "signal", "need", "case_note")))
 
 
 def _keep_key(page, key):

@@ -60,14 +60,17 @@ def test_a_receipt_is_the_same_whoever_is_listed(crew):
 def test_a_half_filled_call_for_help_is_saved(crew, send):
     send(crew, "danger")
     send(crew, "transport", phone="047", size="toute la famille", email="x", caller="own")
-    assert list_items(crew) == ["party!", "signal!"]
+    words_to_read = ["case_note"] if send is tell else []
+    assert list_items(crew) == [*words_to_read, "party!", "signal!"]
     assert "toute la famille" in Case.objects.get(phones="047", is_at_least=True).updates.get().note
 
 
 @pytest.mark.parametrize("what", ["safe", "staying", "transport", "need", "information"])
-def test_alarming_words_raise_any_answer_at_once(crew, what):
+def test_alarming_words_ring_at_once_whatever_the_answer_and_set_no_status(crew, what):
     tell(crew, what, address=OUTSIDE, text="Mon père ne respire plus, au secours")
-    assert [each[-1] for each in list_items(crew)] == ["!"]
+    assert sum(each.endswith("!") for each in list_items(crew)) == 1
+    mentions.catch_up()
+    assert not Case.objects.filter(status="help")
 
 
 @pytest.mark.parametrize("send", [tell, call])
@@ -115,11 +118,10 @@ def test_an_answer_takes_few_statements_and_reads_no_case(crew, client, what):
 
 def test_every_former_page_shows_the_one_form(crew, client, mayor):
     slug = crew.room.situation.territory.slug
-    pages = [client.get(f"/t/{slug}/{each}/") for each in ("report", "evacuation", "neighbours/ask")]
+    pages = [client.get(f"/t/{slug}/{each}/") for each in ("report", "evacuation")]
     pages += [mayor.get(url, follow=True) for url in (route(crew, "add_party"), f"/t/{slug}/neighbours/board/new/")]
     assert [read_form(page, "what").get("what") for page in pages] == [
         ["information"],
-        None,
         None,
         ["unheard"],
         ["need"],

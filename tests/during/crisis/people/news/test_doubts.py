@@ -68,19 +68,19 @@ def test_every_total_says_how_many_another_crisis_counts_too(crew, mayor, accide
     assert (report["sheltered"], report["sheltered_elsewhere"]) == ("non connu", "3")
 
 
-def test_a_possible_duplicate_is_not_counted_as_a_minimum(crew, mayor):
+def test_a_possible_duplicate_is_shown_once_beside_the_figures(crew, mayor):
     luc = find(crew, "Luc")
     call(crew, "transport", case=luc.pk)
     tell(crew, "transport", caller="other", name="M. Collard", address="1 r. de la Fenderie")
     mentions.catch_up()
     report = read_report(crew.room)
-    assert [report[name] for name in ("listed", "transport", "repeated")] == ["2 environ", "2 environ", "1"]
+    assert [report[name] for name in ("listed", "transport", "repeated")] == ["2", "2", "1"]
     for words in read_totals(mayor, crew.room):
-        assert "au moins" not in words and "environ" in words and "comptées deux fois : 1" in words
+        assert "au moins" not in words and "environ" not in words and "comptées deux fois : 1" in words
     other = Case.objects.get(key__startswith="self:")
     assert "leur propre" not in mayor.get(route(crew, "party", other.pk)).text
     mayor.post(route(crew, "party_link", luc.pk), {"other": other.pk})
-    assert read_report(crew.room)["transport"] == "1 au moins"
+    assert read_report(crew.room)["transport"] == "1"
 
 
 def test_staff_are_asked_whose_number_it_is_unless_the_form_was_queued(crew, mayor):

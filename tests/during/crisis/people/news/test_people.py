@@ -31,6 +31,8 @@ from tests.during.crisis.people.news.helpers import (
 )
 from tests.factories.open_items import list_unattended
 from tests.foundation.sms.helpers import reply
+from tests.html_forms import submit
+from tests.roles import read_main
 
 pytestmark = pytest.mark.slow
 
@@ -42,7 +44,7 @@ def search(mayor, crew, words):
 @pytest.mark.parametrize("victim", ["madame Daphné", "Melle Bugle", "Le docteur Edelweiss"])
 def test_a_caller_is_not_the_victim_and_a_search_finds_the_call_that_names_her(crew, mayor, victim):
     former = {"text": f"{victim} ne respire plus", "place": OUTSIDE, "name": "Yves Cytise", "phone": "0470000109"}
-    mayor.post(route(crew, "call"), former | {"origin": "phone"})
+    mayor.post(route(crew, "call"), former | {"origin": "phone", "is_urgent": "on"})
     mentions.catch_up()
     assert list(Case.objects.filter(status="help").values_list("name", "phones", "address")) == [("", "", OUTSIDE)]
     page = search(mayor, crew, f"Odile {victim.split()[-1]}")
@@ -63,7 +65,7 @@ def test_a_neighbours_number_is_kept_but_is_not_that_of_the_people_concerned(cre
     mentions.catch_up()
     case = find(crew, "Dewez")
     assert (case.phones, find(crew, "Collard").status) == ("", "to_warn")
-    assert LUC["phone"] in case.updates.get().note
+    assert case.updates.get().callback == LUC["phone"]
 
 
 def test_a_relative_at_the_same_house_is_a_question(crew):
@@ -72,12 +74,12 @@ def test_a_relative_at_the_same_house_is_a_question(crew):
     assert find(crew, "Sophie").similar_to == find(crew, "Luc")
 
 
-def test_totals_say_at_least_until_somebody_says_how_many(crew, mayor):
+def test_totals_say_that_a_size_is_unknown_until_somebody_says_how_many(crew, mayor):
     pages = [route(crew, name) for name in ("people", "board", "handover")]
-    assert all("au moins" in mayor.get(url).text for url in pages)
+    assert all("taille inconnue" in mayor.get(url).text for url in pages)
     call(crew, "staying", case=find(crew, "Luc").pk, size=3)
     assert count(crew).people == {"refuses": 3}
-    assert "au moins" not in mayor.get(pages[0]).text
+    assert "taille inconnue" not in mayor.get(pages[0]).text
 
 
 def test_news_of_one_person_splits_their_household_and_keeps_the_total(crew):
@@ -210,12 +212,16 @@ def test_a_reunited_family_keeps_its_total_when_one_goes_missing(crew):
     assert count(crew).people == {"arrived": 4, "missing": 1}
 
 
-def test_an_alarming_sms_asks_about_the_registered_person_who_has_that_number(crew, gateway):
+def test_an_alarming_sms_asks_about_the_registered_person_who_has_that_number(crew, mayor, gateway):
     person = ListedPerson("René Evrard", OUTSIDE, ("0470000114",), "oxygène")
     register_actions.import_people(territory=crew.room.situation.territory, user=crew.mayor, people=[person])
     reply("plus de courant mon oxygene est arrete je respire mal", "+32470000114")
-    asked = Case.objects.get(status="help").similar_to
-    assert (asked, asked.address, asked.remarks) == (find(crew, "Evrard"), OUTSIDE, "oxygène")
+    assert not Case.objects.filter(status="help")
+    page = read_main(mayor.get(route(crew, "signal", Signal.objects.get().pk)))
+    assert f"SMS de René Evrard · {OUTSIDE}" in page.text
+    submit(mayor, page.get("link", "Il s’agit de ce foyer")["href"], "Enregistrer")
+    asked = find(crew, "Evrard")
+    assert (asked.status, asked.address, asked.remarks) == ("help", OUTSIDE, "oxygène")
 
 
 def test_an_open_errand_does_not_swallow_a_one_word_sms(crew, gateway):
@@ -229,7 +235,7 @@ def test_whoever_stayed_behind_keeps_her_name_in_her_familys_history(crew, mayor
     check_in(crew, "Karim Ziani", 2, left_behind=1, address=INSIDE)
     tell(crew, "danger", caller="other", name="Fatima Ziani", size=1, address=INSIDE)
     mentions.catch_up()
-    mayor.post(route(crew, "party_link", find(crew, "Fatima").pk), {"other": find(crew, "Karim").pk})
+    assert find(crew, "Fatima") == find(crew, "Karim")
     assert "Fatima Ziani" in " ".join(list_needs(Row(find(crew, "Karim"))))
 
 

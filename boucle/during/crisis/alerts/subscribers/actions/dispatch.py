@@ -18,7 +18,7 @@ from boucle.during.crisis.alerts.subscribers.households import Households
 from boucle.during.crisis.alerts.subscribers.recipients import Recipient, get_channel, list_recipients, load_subscribers
 from boucle.during.crisis.enums import AlertChannel, CapMessageType, CapStatus
 from boucle.during.crisis.instructions.engine import Instruction
-from boucle.during.crisis.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert
+from boucle.during.crisis.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert, Zone
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -30,7 +30,7 @@ from boucle.foundation.sms.models import MAX_PENDING, OptOut, OutgoingSms
 Group = tuple[str, AlertText, list[Recipient]]  # a channel, a text, and those who get it that way
 
 
-def start_dispatch(alert: PublicAlert, **kwargs: Any) -> None:
+def start_dispatch(alert: PublicAlert) -> None:
     """Start sending an alert, in the transaction that approves it. An exercise's alert is sent to nobody."""
     if alert.follows is not None and alert.zone_id != alert.follows.zone_id:  # the streets that a return keeps
         instruct.mark_not_received(deliveries.list_waiting(alert.follows))
@@ -38,6 +38,11 @@ def start_dispatch(alert: PublicAlert, **kwargs: Any) -> None:
     if alert.status == CapStatus.ACTUAL and alert.room.situation.nature in PUBLIC_NATURES and not alert.is_silent:
         AlertDispatch.objects.create(alert=alert)
         wakeup.wake_workers()
+
+
+def withhold_end(order: Zone) -> None:
+    """Send nobody the end of an order that has just been lifted, because another message tells them more."""
+    AlertDispatch.objects.filter(alert__follows__zone=order, alert__type=CapMessageType.CANCEL).delete()
 
 
 def cancel_replaced(alert: PublicAlert) -> None:
