@@ -26,15 +26,24 @@ def _start_crisis(place: Any) -> Any:
 
 
 def _fill(room: Any) -> None:
-    from boucle.during.cases.models import Case
+    from boucle.during.cases.enums import CaseOrigin
+    from boucle.during.cases.models import Case, identify
     from boucle.foundation.core import clock
     from tests.factories import rooms
 
     place = room.situation.territory
     shared = {"situation": room.situation, "territory": place, "instruction": "leave", "status_at": clock.now()}
-    doors = [Case(key=f"address:{at}", kind="address", size=0, headcount=0, **shared) for at in range(DOORS)]
+    doors = [
+        Case(**identify(CaseOrigin.ADDRESS, at), kind="address", size=0, headcount=0, **shared) for at in range(DOORS)
+    ]
     households = [
-        Case(key=f"staff:{room.pk}-{at}", kind="household", name=f"Foyer {at}", status=STATUSES[at % 10], **shared)
+        Case(
+            **identify(CaseOrigin.STAFF, f"{room.pk}-{at}"),
+            kind="household",
+            name=f"Foyer {at}",
+            status=STATUSES[at % 10],
+            **shared,
+        )
         for at in range(HOUSEHOLDS)
     ]
     Case.objects.bulk_create([*doors, *households])

@@ -53,7 +53,8 @@ def main() -> None:
 def _add_items(room: Any, numbers: range) -> None:
     from django.db import transaction
 
-    from boucle.during.cases.models import Case
+    from boucle.during.cases.enums import CaseOrigin
+    from boucle.during.cases.models import Case, identify
     from boucle.during.crisis.enums import Urgency
     from boucle.during.crisis.models import Signal
     from boucle.foundation.core import clock
@@ -63,11 +64,13 @@ def _add_items(room: Any, numbers: range) -> None:
     for number in numbers:
         at = clock.now() - timedelta(seconds=number)
         listed = {"situation": room.situation, "territory": place, "instruction": "leave", "status_at": at}
-        cases.append(Case(key=f"address:{number}", kind="address", size=0, headcount=0, **listed))
+        cases.append(Case(**identify(CaseOrigin.ADDRESS, number), kind="address", size=0, headcount=0, **listed))
         turn = number % 10
         if turn < len(STATUSES):
             name = f"Foyer {number}"
-            cases.append(Case(key=f"staff:{number}", kind="household", name=name, status=STATUSES[turn], **listed))
+            cases.append(
+                Case(**identify(CaseOrigin.STAFF, number), kind="household", name=name, status=STATUSES[turn], **listed)
+            )
         else:
             dates = {"first_at": at, "last_at": at, "unread_since": at, "attention_at": at}
             urgency = Urgency.HIGH if turn == len(STATUSES) else Urgency.LOW

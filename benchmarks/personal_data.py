@@ -67,6 +67,7 @@ def seed(room: Any) -> None:
         Case(
             territory=room.situation.territory,
             situation=room.situation,
+            origin="register",
             key=f"register:{each.pk}",
             name=each.name,
             phones=each.phone,
