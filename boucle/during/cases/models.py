@@ -146,6 +146,11 @@ class Case(Addressed):
         return getattr(self, "current", CaseStatus.TO_WARN if is_expired else self.status)
 
     @property
+    def is_dismissed(self) -> bool:
+        """Whether an order listed them in doubt, and a member then said that they live outside it."""
+        return self.is_unlocated and not self.instruction and self.outside_of is not None
+
+    @property
     def is_evacuating(self) -> bool:
         return self.instruction == Instruction.LEAVE
 

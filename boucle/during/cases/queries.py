@@ -52,6 +52,8 @@ IS_HOME = Q(current=CaseStatus.WELL) & ~Q(source__in=engine.SELF_DECLARED, evacu
 IS_NOT_HOME = IS_AWAY & ~IS_HOME & ~Q(current__in=engine.CASUALTIES)
 # An order may hold their address, and nothing else is known of them. They are addresses to check, and in no figure.
 IS_UNSURE = Q(is_unlocated=True, status=CaseStatus.TO_WARN, status_at=None)
+# A member has since said that they live outside. The row keeps that answer, and any news of them counts at once.
+IS_DISMISSED = IS_UNSURE & Q(instruction="", outside_of__isnull=False)
 IS_TO_NOTIFY = Q(is_to_notify=True) & ~IN_EMERGENCY
 
 
@@ -200,7 +202,7 @@ def select_unplaced(situation: Situation) -> QuerySet[Case]:
     has_no_address = Q(address="", lat=None, is_unlocated=True)
     sought = select_cases(situation).filter(IS_NAMED, IN_EMERGENCY | Q(instruction__in=MUST_BE_FOUND) | IS_UNSURE)
     is_unsettled = is_unsure & ~Q(address="") & ~stored.match_settled()
-    return sought.filter(stored.match_doubtful() | is_unsettled | has_no_address | IS_UNSURE)
+    return sought.filter(stored.match_doubtful() | is_unsettled | has_no_address | IS_UNSURE).exclude(IS_DISMISSED)
 
 
 def select_unchecked_doors(situation: Situation) -> QuerySet[Case]:
@@ -254,7 +256,7 @@ def select_to_call(situation: Situation) -> QuerySet[Case]:
     """Select those without news, those to tell of the return, and the vulnerable who gave only their own word."""
     is_unchecked = Q(contact__isnull=False, source__in=engine.SELF_DECLARED) & ~Q(status__in=engine.GRAVITY)
     is_due = Q(current=CaseStatus.TO_WARN) | is_unchecked | IS_TO_NOTIFY
-    waiting = select_cases(situation).filter(IS_NAMED, is_due).exclude(phones="")
+    waiting = select_cases(situation).filter(IS_NAMED, is_due).exclude(phones="").exclude(IS_DISMISSED)
     # A call does not move the occupants of an evacuated shelter: its own entry is the emergency.
     return waiting.exclude(status=CaseStatus.TO_WARN, source=StatusSource.SHELTER)
 

@@ -24,6 +24,7 @@ from boucle.during.cases.enums import (
 from boucle.during.cases.models import GROUPED, Case, Listing, StatusUpdate
 from boucle.during.cases.queries import (
     IS_ADDRESS,
+    IS_DISMISSED,
     IS_NAMED,
     IS_NOT_HOME,
     IS_REGISTERED,
@@ -42,6 +43,8 @@ from boucle.foundation.situations.models import Situation
 DOOR_COLUMNS = ("status", "instruction", "is_displaced")
 HEAD_COLUMNS = ("current", "headcount", "counts", "evacuated")
 DOUBT_COLUMNS = ("pk", "territory_id", "similar_to_id", "site_id", "kind", *HEAD_COLUMNS)
+# Neither the address base nor an order places the words, if there are any: "camping, emplacement 12".
+HAS_NO_KNOWN_HOME = Q(lat=None) & (Q(zone=None) | Q(is_unlocated=True) | Q(address=""))
 IS_EXPIRED = ~Q(current=F("status"))
 
 
@@ -114,6 +117,7 @@ def count_cases(situation: Situation, *conditions: Q) -> Tally:
     for group in _unite([_group_people(with_current(each, situation), is_evacuated) for each in lists]):
         _add_group(tally, group)
     _remove_overlaps(tally, select_all(situation).filter(*conditions))
+    _remove_dismissed(tally, select_all(situation).filter(*conditions))
     if tally.rows["sites"] and tally.count(CaseStatus.ARRIVED):
         tally.perhaps_campers = _count_possible_campers(select_all(situation).filter(*conditions))
     if tally.rows["similar"]:
@@ -147,8 +151,10 @@ def count_by_commune(crisis_ids: Collection[int], at: datetime) -> tuple[Tally, 
         _add_group(total, group)
         _add_group(by_commune[group["territory"]], group)
     _remove_overlaps(total, held)
+    _remove_dismissed(total, held)
     for commune_id, tally in by_commune.items():
         _remove_overlaps(tally, held.filter(territory=commune_id))
+        _remove_dismissed(tally, held.filter(territory=commune_id))
     doubtful = _list_doubtful(held) if total.rows["similar"] else []
     _take_lower_reading(total, doubtful)
     for commune_id in {case.territory_id for case in doubtful}:
@@ -220,6 +226,7 @@ def _group_people(rows: QuerySet[Case], is_evacuated: Q, *keys: str) -> QuerySet
 def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
     rows = group["rows"] - group["unsure"]
     tally.unsure += group["unsure"]
+    tally.rows["unsure_at_home"] += 0 if group["instruction"] else group["unsure"]
     tally.rows["named"] += rows
     tally.rows["similar"] += group["similar"]
     tally.rows["residents"] += group["residents"]
@@ -261,6 +268,12 @@ def _add_heads(tally: Tally, group: Mapping[str, Any], status: str, rows: int) -
             tally.self_declared += people * (group["source"] in engine.SELF_DECLARED and not group["counts"])
 
 
+def _remove_dismissed(tally: Tally, rows: QuerySet[Case]) -> None:
+    """An address that a member has checked is no longer one to check."""
+    if tally.rows["unsure_at_home"]:
+        tally.unsure -= rows.filter(IS_NAMED, IS_DISMISSED, merged_into=None).count()
+
+
 def _remove_overlaps(tally: Tally, rows: QuerySet[Case]) -> None:
     """Count once the people whom both a site and its residents stand for, or both a door and its households."""
     named = rows.filter(IS_NAMED, ~IS_UNSURE, merged_into=None).order_by()
@@ -285,12 +298,12 @@ def _remove_residents(tally: Tally, named: QuerySet[Case]) -> None:
 
 def _count_possible_campers(rows: QuerySet[Case]) -> int:
     """Count the arrivals of unknown home, up to the number of people who left a site and were not seen to arrive."""
-    named = rows.filter(IS_NAMED, merged_into=None).order_by()
-    sites = named.filter(kind=CaseKind.SITE, is_lodging=True).values_list(*HEAD_COLUMNS, named=True)
-    if not (unseen := _sum_shares(list(sites))[CaseStatus.LEFT]):
-        return 0
-    arrivals = named.filter(origin=CaseOrigin.STAY, address="", site=None, similar_to=None)
-    return min(unseen, int(arrivals.aggregate(heads=Sum("headcount", default=0))["heads"]))
+    is_lodging = Q(kind=CaseKind.SITE, is_lodging=True)
+    is_arrival = Q(HAS_NO_KNOWN_HOME, origin=CaseOrigin.STAY, site=None, similar_to=None)
+    named = rows.filter(IS_NAMED, is_lodging | is_arrival, merged_into=None).order_by()
+    found = list(named.values_list("kind", *HEAD_COLUMNS, named=True))
+    unseen = _sum_shares([row for row in found if row.kind == CaseKind.SITE])[CaseStatus.LEFT]
+    return min(unseen, sum(int(row.headcount) for row in found if row.kind != CaseKind.SITE))
 
 
 def _remove_doors(tally: Tally, named: QuerySet[Case], doors: QuerySet[Case]) -> None:

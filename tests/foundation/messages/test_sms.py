@@ -86,6 +86,14 @@ def test_only_a_plain_yes_or_no_by_sms_answers_a_proposal(gateway, text, agrees)
     assert Match.objects.get().needy_agrees is agrees and SmsReply.objects.exists() == (agrees is None)
 
 
+@pytest.mark.parametrize("text", ["Je n'ai plus de chauffage depuis hier", "Au secours, je suis tombée"])
+def test_the_queue_shows_a_requesters_last_sms_rather_than_their_request(gateway, text):
+    ask_somebody_without_mail()
+    reply(text, "+33639980899")
+    [item] = mutual_aid.items("need")
+    assert item.title == text
+
+
 def test_a_question_texted_before_the_upgrade_can_still_be_answered(gateway):
     ask_somebody_without_mail()
     letter = OutgoingEmail.objects.first()

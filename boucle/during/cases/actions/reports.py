@@ -136,7 +136,8 @@ def _find_seen_at(case: Case, report: Report) -> datetime | None:
     # A team that corrects its own mark knows it, even on a page that could not be reloaded since.
     if case.updates.filter(team=report.team, at=case.status_at, status=case.status).exists():
         return case.status_at
-    return None if case.status in ("missing", *engine.CASUALTIES) else report.seen_at  # an empty house ends neither
+    is_empty_house = report.status == CaseStatus.LEFT  # it says nothing of somebody who is missing or hurt
+    return None if is_empty_house and case.status in (CaseStatus.MISSING, *engine.CASUALTIES) else report.seen_at
 
 
 def _keep_site_counts(case: Case, report: Report) -> Report:

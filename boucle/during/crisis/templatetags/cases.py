@@ -5,9 +5,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from django import template
+from django.utils.translation import gettext as _
 
 from boucle.during.cases import queries
-from boucle.during.cases.enums import MENTIONS
+from boucle.during.cases.enums import MENTIONS, CaseKind
 from boucle.during.cases.forms import OutcomeForm
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import Origin
@@ -119,3 +120,14 @@ def task_outcomes(task: Task, user: User | None = None) -> dict[str, Any]:
             for row in map(Row, listed)
         ]
     }
+
+
+@register.simple_tag
+def label_lookalike_answers(case: Case, other: Case) -> dict[str, str]:
+    """Label "the same" and "not the same". If the sizes differ, each says how many people it leaves."""
+    labels = {"same": _("The same"), "different": _("Not the same")}
+    sizes = (case.headcount, other.headcount)
+    if case.headcount == other.headcount or CaseKind.SITE in (case.kind, other.kind):
+        return labels
+    totals = {"same": max(sizes), "different": sum(sizes)}
+    return {key: _("%(answer)s (%(total)s in all)") % {"answer": labels[key], "total": totals[key]} for key in labels}

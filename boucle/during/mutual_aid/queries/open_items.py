@@ -60,7 +60,7 @@ def _declare_needs() -> Kind:
             **_locate(""),
         ),
         build=_build_need,
-        describe=lambda need: _describe(need, _format_warning_status(need) or _format_need_status(need), need.deadline),
+        describe=_describe_need,
         watches=[
             Watch(Need),
             Watch(Contribution, "contribution", changing="state territory situation created_at origin"),
@@ -96,6 +96,14 @@ def _rank_emergency(need: Any) -> Rank:
 def _is_danger_declared(need: Any) -> bool:
     """As `Need.is_danger_declared`, for the item's columns."""
     return bool(need.urgent_since and need.danger_declared_at and need.danger_declared_at >= need.urgent_since)
+
+
+def _describe_need(need: Any) -> Words:
+    """What somebody has just written comes before the request that they made earlier."""
+    status = _format_warning_status(need) or _format_need_status(need)
+    alarm = need.latest_alarm_text if need.is_urgent else ""
+    sms = need.sms_replies.last() if need.has_unread_sms else None
+    return _describe(need, status, need.deadline, text=alarm or (sms.text if sms else ""))
 
 
 def _format_warning_status(need: Any) -> str:

@@ -1,6 +1,7 @@
 """The wildfire of Le Plan-de-la-Tour, then its heatwave: each person counts once, and their word outranks a guess."""
 
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 from django.test import Client
@@ -16,11 +17,15 @@ from boucle.during.crisis.open_items.queries import count_possible_dangers, sele
 from boucle.during.crisis.people.actions import mentions
 from boucle.during.crisis.people.queries import select_to_phone
 from boucle.during.crisis.shelters.actions import opening
+from boucle.during.crisis.teams.actions import members
 from boucle.foundation.core import clock
 from boucle.foundation.open_items.enums import Rank
 from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.tasks.models import Task
+from boucle.foundation.tasks.queries import build_contact_path
 from boucle.foundation.territories.addresses import actions as addresses_actions
 from tests.during.crisis.orders.wildfire import CASE
+from tests.during.crisis.people.mentions_helpers import answer
 from tests.during.crisis.people.wildfire import FAMILY, LUCIE, SCHMIDT, Fire
 from tests.during.crisis.signals.observations_helpers import find_link
 from tests.factories import orders, situations
@@ -254,3 +259,40 @@ def test_the_debrief_dates_an_emergency_from_its_sms_and_its_reading_from_the_an
 def test_a_polite_word_does_not_hide_an_answer(fire):
     reply("Transport svp", LUCIE)
     assert fire.find("Lucie Martin").status == "transport"
+
+
+def test_a_pitch_number_is_not_a_home_so_its_campers_may_count_twice(fire):
+    submit(fire.mayor, fire.url("party", fire.find("Camping Les Chênes-Lièges").pk), left=118, arrived=0, missing=0)
+    before = fire.count().repeated
+    fire.check_in(name="Maria Lopez", size=3, address="camping, emplacement 12")
+    assert fire.count().repeated == before + 3
+
+
+def test_somebody_listed_in_doubt_who_lives_outside_enters_no_figure_until_there_is_news(fire):
+    before = fire.count()
+    unsure = queries.select_cases(fire.situation).filter(queries.IS_UNSURE, instruction="leave").exclude(phones="")[0]
+    submit(fire.mayor, fire.url("party", unsure.pk), "Habite hors de la zone")
+    fire.give("rue du Moulin", zone=fire.evacuation)
+    assert (fire.count().total, fire.count().unsure) == (before.total, before.unsure - 1)
+    assert unsure not in [*select_to_phone(fire.situation), *queries.select_unplaced(fire.situation)]
+    submit(fire.mayor, fire.url("party", unsure.pk), status="help")
+    assert fire.count().states["rescue"] == before.states["rescue"] + 1
+
+
+@pytest.mark.parametrize(("found", "expected"), [("arrived", "arrived"), ("left", "missing")])
+def test_a_team_sent_for_a_missing_person_ends_the_search_only_by_finding_them(fire, found, expected):
+    case = fire.find("Paul Martin")
+    submit(fire.mayor, fire.url("party", case.pk), status="missing")
+    member = members.join(room=fire.crew.room, name="Zoé", phone="0639980060", role="Navette", form_key=uuid4())
+    submit(fire.mayor, fire.url("party_team", case.pk), title="Le chercher", to="Navette")
+    page = Client().get(build_contact_path(member.contact))
+    answer(Client(), page, found, "Gymnase", do="finish", task=Task.objects.get(is_rescue=True).pk)
+    assert fire.find("Paul Martin").status == expected
+
+
+def test_the_question_about_lookalikes_of_different_sizes_gives_each_answers_total(fire):
+    fire.fill_in("safe", name="Ana Roy", address="9 chemin des Arbousiers", size=3)
+    fire.fill_in("safe", name="Ana Roy", size=1)
+    mentions.catch_up()
+    page = read_main(fire.mayor.get(fire.url("party", fire.find("Ana Roy").pk)))
+    assert page.get("button", "Réunir (3 en tout)") and page.get("button", "Distinguer (4 en tout)")

@@ -73,8 +73,11 @@ def remove_from_zone(*, case: Case, user: User) -> None:
         each.key for each in orders.all if each.instruction == Instruction.LEAVE.value or not answer.is_inside(each.key)
     ]
     rows = Case.objects.filter(queries.match_group(case))
+    is_guess = rows.filter(queries.IS_UNSURE, pk=case.pk).exists()
     rows.update(outside_of=keys)
     note_outside(case=case, user=user)
+    if is_guess and _has_no_reason_to_stay(case, engine.decide(case.location, orders, keys)):
+        rows.update(is_unlocated=True)  # only a guess had listed them, so they stay out of the figures
     notify_household(list(rows))
 
 
@@ -160,6 +163,8 @@ def _release(room: Room, cases: Sequence[Case]) -> None:
 
 
 def _is_followed_in_doubt(case: Case, answer: engine.Answer) -> bool:
+    if case.is_dismissed and _has_no_reason_to_stay(case, answer):
+        return True
     return case.origin in FOLLOWED_AT_HOME and bool(answer.possible) and answer.order is None
 
 

@@ -68,7 +68,7 @@ def answer_question(*, door: Door, team: str, note_id: int, is_danger: bool) -> 
 
 def _record(case: Case, report: Report) -> None:
     """An empty house does not say where somebody is. `reports.record` still lets a team correct its own mark."""
-    is_sought = case.status in (CaseStatus.HELP, CaseStatus.MISSING)
+    is_sought = case.status in (CaseStatus.HELP, CaseStatus.MISSING, *engine.CASUALTIES)
     reports.record(case=case, report=replace(report, seen_at=None) if is_sought else report)
 
 
