@@ -1,6 +1,6 @@
 """Draft and adopt a demo plan, through the questionnaire's own forms."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from boucle.before.plans import actions
@@ -18,13 +18,21 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 
-def adopt_plan(place: Territory, user: User, answers: dict[str, Any], records: Sequence[Any] = ()) -> Plan:
+def adopt_plan(
+    place: Territory,
+    user: User,
+    answers: dict[str, Any],
+    records: Sequence[Any] = (),
+    complete: Callable[[], object] = tuple,
+) -> Plan:
+    """`complete` adds what the questionnaire does not ask, before the plan is adopted."""
     for step, data in answers.items():
         form = steps.submit(place, user, step, dict(data), is_partial=True)
         assert form.is_saved, [form.errors, *(row.form.errors for row in form.rows)]
     town_records.seed_records(place, user, records)
     plan = interview_actions.create_plans(territory=place, user=user)
     _localize_plan(plan, user)
+    complete()
     adoption_actions.adopt_plan(plan=plan, user=user, on=clock.today(), publishes_leaflet=place.level == Level.COMMUNE)
     return plan
 

@@ -10,11 +10,12 @@ from django.db.models import Case, Exists, F, Q, Subquery, When, prefetch_relate
 
 from boucle.after.library.enums import NotebookPreset
 from boucle.after.library.models import Notebook
-from boucle.before.plans import hazards
 from boucle.before.plans import queries as plans_queries
 from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Plan
 from boucle.before.town.models import Risk
+from boucle.before.town.risks import queries as risks_queries
+from boucle.before.town.risks.advice import Advice
 from boucle.during.crisis.alerts import banner
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
@@ -24,7 +25,7 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory, Within
 
 MAX_POSTAL_CODES = 3
-MAX_RISKS, MAX_RISK_ROWS = 8, 200
+MAX_RISK_ROWS = 200
 LATEST_COUNT = 3  # how many fiches and how many verified notices the home page shows
 MAX_CONFIRMED = 6
 
@@ -121,12 +122,11 @@ def list_risks(territory: Territory) -> Sequence[Risk]:
         reference=F("section__contribution__reference"),
         leaflet_slug=Case(When(town__leaflet__is_public=True, then="town__slug")),
     )
-    groups = hazards.group_risks(public.order_by("position", "id")[:MAX_RISK_ROWS])
-    return [risks[0] for rank, risks in enumerate(groups) if rank < MAX_RISKS or hazards.is_official(risks)]
+    return [risks[0] for risks in risks_queries.group_risks(public.order_by("position", "id")[:MAX_RISK_ROWS])]
 
 
-def list_advice(territory: Territory) -> list[tuple[Risk, hazards.Advice]]:
-    return [(risk, hazards.get_advice(risk.hazard)) for risk in list_risks(territory)]
+def list_advice(territory: Territory) -> list[tuple[Risk, Advice]]:
+    return [(risk, risks_queries.read_advice([risk])) for risk in list_risks(territory)]
 
 
 class PublicContent(NamedTuple):

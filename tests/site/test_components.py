@@ -9,7 +9,7 @@ from django.contrib.messages.storage.cookie import CookieStorage
 from django.core.exceptions import ValidationError
 from django.template import Context, Template, engines
 
-from boucle.before.plans import hazards
+from boucle.before.town.risks import advice
 from boucle.foundation.core import icons
 from boucle.foundation.core.form_pages import form_page
 from tests.factories import accounts
@@ -58,7 +58,7 @@ def test_empty_menus_pagers_and_facts_are_left_out():
 
 
 def test_every_icon_exists():
-    named = {each.icon for each in hazards.ADVICE.values()} | set(icons.THEME_ICONS.values())
+    named = {each.icon for each in advice.ADVICE.values()} | set(icons.THEME_ICONS.values())
     for path in SOURCE.rglob("templates/**/*.html"):
         named |= set(re.findall(r'(?:{% icon |\bicon=)"([a-z0-9-]+)"', path.read_text(encoding="utf-8")))
     assert all("<svg" in icons.render_icon(name) for name in named)

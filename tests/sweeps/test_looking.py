@@ -48,11 +48,6 @@ EXCEPTIONS = [
         "mutual_aid:answer_need",
         "exchange_match exchange_need exchange_notification outgoing_letter",
     ),
-    (
-        "a known fault: a plan has one power cut, so trying another duration replaces it",
-        "dominos:power_cut_questions",
-        "dominos_powercut",
-    ),
 ]
 MAY_BE_REFUSED = {
     "a map's script asks for it, and does without": "crisis:street_lines",

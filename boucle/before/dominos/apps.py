@@ -11,6 +11,7 @@ class DominosConfig(AppConfig):
     label = "dominos"
 
     def ready(self) -> None:
+        from boucle.before.dominos.power_cut import study
         from boucle.before.dominos.runs import actions as runs_actions
         from boucle.before.dominos.sections import panel
         from boucle.before.plans import registry as plans_registry
@@ -21,6 +22,7 @@ class DominosConfig(AppConfig):
         recompute_registry.register("dominos", "boucle.before.dominos.management.recompute.dominos")
         registry.register_periodic(registry.PeriodicTask("dominos", POLL_SECONDS, runs_actions.start_computations))
         plans_registry.PANELS.append(panel.build_panel)
+        plans_registry.STUDY_FINDERS.append(study.find_study)
 
 
 def _register_kinds() -> None:

@@ -129,11 +129,15 @@ def _register_team() -> None:
 def _register_records() -> None:
     from boucle.before.plans.entries import actions as entries_actions
     from boucle.before.plans.entries import uses
+    from boucle.before.plans.instructions import actions as instructions_actions
     from boucle.before.plans.leaflet import actions as leaflet_actions
     from boucle.before.town import events, registry
 
     events.entries_changed.connect(entries_actions.follow_change)
     events.entries_changed.connect(leaflet_actions.follow_records)
+    events.entries_changed.connect(instructions_actions.clear_review)
+    events.instructions_changed.connect(instructions_actions.follow_instructions)
+    events.sector_changed.connect(entries_actions.log_sector_change)
     events.contacts_confirmed.connect(entries_actions.record_yearly_check)
     registry.USE_FINDERS.append(uses.list_uses)
 

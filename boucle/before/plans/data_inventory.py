@@ -50,6 +50,7 @@ declare(
 declare_impersonal(
     "plans",
     Plan="slug name model",
+    AdoptedCopy="pooled_digest",
     Regime="code",
     Reminder="regime clock",
     Point="regime code",

@@ -18,6 +18,7 @@ class MilestoneType(models.TextChoices):
     DEBRIEFED = "debriefed", _("update after a debrief")
     POSTED = "posted", _("public information campaign or notice")
     APPROVED = "approved", _("approval by the governor")
+    MAYORS = "mayors", _("adoption by all the mayors concerned")
     MET = "met", _("meeting of the safety committee")
     SENT = "sent", _("submission to the prefect and the intermunicipal authority")
     COUNCIL = "council", _("presentation to the council")

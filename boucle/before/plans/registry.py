@@ -1,4 +1,4 @@
-"""Registries through which other apps supply section panels and past lessons to the plan pages."""
+"""Registries through which other apps supply section panels, the power cut study and past lessons to the plan pages."""
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
@@ -6,7 +6,9 @@ from datetime import date
 from typing import Any
 
 from boucle.before.plans.models import Note, Section
+from boucle.foundation.documents.blocks import Block
 from boucle.foundation.lifecycle.registry import Panel
+from boucle.foundation.territories.models import Territory
 
 PANELS: list[Callable[[Section], Panel | None]] = []
 NOTE_PANELS: list[Callable[[Sequence[Note]], Panel | None]] = []  # each panel is built from the notes shown on the page
@@ -15,6 +17,30 @@ NOTE_PANELS: list[Callable[[Sequence[Note]], Panel | None]] = []  # each panel i
 def list_panels(section: Section, notes: Sequence[Note] = ()) -> list[Panel]:
     panels = [*(panel(section) for panel in PANELS), *(panel(notes) for panel in NOTE_PANELS)]
     return [panel for panel in panels if panel is not None]
+
+
+@dataclass(frozen=True)
+class StudyAction:
+    """Something to do in a power cut, before a site stops."""
+
+    title: str
+    role: str
+    minutes: int
+
+
+@dataclass(frozen=True)
+class PowerCutStudy:
+    """What a town has found that a power cut would stop. It names sites, so it is for the crisis staff only."""
+
+    blocks: Sequence[Block]
+    actions: Sequence[StudyAction]
+
+
+STUDY_FINDERS: list[Callable[[Territory], PowerCutStudy | None]] = []
+
+
+def find_power_cut_study(town: Territory) -> PowerCutStudy | None:
+    return next(filter(None, (find(town) for find in STUDY_FINDERS)), None)
 
 
 @dataclass(frozen=True)

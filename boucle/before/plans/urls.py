@@ -3,7 +3,7 @@
 from django.urls import path
 
 from boucle.before.plans.activation.views import activations, call_out, chronologies, control, exercises, scenarios
-from boucle.before.plans.adoption.views import adopt_plan
+from boucle.before.plans.adoption.views import adopt_plan, record_mayors
 from boucle.before.plans.approaches import views
 from boucle.before.plans.attachments import views as attachments
 from boucle.before.plans.copying import views as copying
@@ -72,6 +72,7 @@ work_patterns = [
     path(f"{LAW}lists/<str:code>/<str:since>/", law_views.compare_checklist_version, name="law_version"),
     path(f"{LAW}duties/<str:code>/<str:point>/", law_views.confirm_duty, name="law_duty"),
     path(f"{LAW}dates/", law_views.edit_milestones, name="law_dates"),
+    path(f"{LAW}mayors/", record_mayors, name="law_mayors"),
     path(f"{LAW}dates/<int:number>/remove/", law_views.delete_milestone, name="law_date_remove"),
     path("plans/<slug:slug>/calendar.ics", law_views.download_calendar, name="calendar"),
     path("s/<str:reference>/points/", law_views.edit_section_points, name="points"),
@@ -175,6 +176,7 @@ urlpatterns = [
     path("s/<str:reference>/", sections_public.section_detail, name="section"),
     path("s/<str:reference>/versions/", sections_public.version_list, name="versions"),
     path("s/<str:reference>/annotate/", public.annotate_section, name="annotate"),
+    path("s/<str:reference>/comment/", staff.comment_section, name="comment"),
     path("s/<str:reference>/propose/", public.propose_text, name="propose"),
     path("n/<str:reference>/", public.note_detail, name="note"),
     path("note/<str:secret>/", PAGES.follow, name="follow"),

@@ -15,6 +15,15 @@ class TownConfig(AppConfig):
         reminders = registry.PeriodicTask("yearly checks", REMINDER_INTERVAL_SECONDS, checks_actions.send_reminders)
         registry.register_periodic(reminders)
         self._link_accounts()
+        self._share_instructions()
+
+    def _share_instructions(self) -> None:
+        from boucle.before.town import events
+        from boucle.before.town.risks import actions, queries
+        from boucle.foundation.situations import registry
+
+        events.entries_changed.connect(actions.share_instructions)
+        registry.INSTRUCTION_FINDERS.append(queries.list_crisis_instructions)
 
     def _link_accounts(self) -> None:
         from boucle.before.town import events

@@ -37,6 +37,20 @@ class EntryVerb(models.TextChoices):
     REMOVED = "removed", pgettext_lazy("entry", "removed")
 
 
+class Likelihood(models.TextChoices):
+    RARE = "rare", pgettext_lazy("likelihood", "rare: less than once in 100 years")
+    POSSIBLE = "possible", pgettext_lazy("likelihood", "possible: every 10 to 100 years")
+    LIKELY = "likely", pgettext_lazy("likelihood", "likely: every 2 to 10 years")
+    FREQUENT = "frequent", pgettext_lazy("likelihood", "frequent: most years")
+
+
+class Gravity(models.TextChoices):
+    MINOR = "minor", pgettext_lazy("gravity", "minor: disruption")
+    MODERATE = "moderate", pgettext_lazy("gravity", "moderate: damage to property")
+    SERIOUS = "serious", pgettext_lazy("gravity", "serious: injuries or evacuations")
+    MAJOR = "major", pgettext_lazy("gravity", "major: many lives at risk")
+
+
 class StakeType(models.TextChoices):
     HOSPITAL = "hospital", _("hospital, clinic")
     CARE = "care", _("care home")

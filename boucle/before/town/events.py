@@ -9,3 +9,5 @@ entries_changed = Signal()
 check_started = Signal()  # sent with `town` when a yearly check begins
 contacts_confirmed = Signal()  # sent with `town` when a yearly check leaves no contact to confirm
 phone_replaced = Signal()  # sent with `contact` and `old_phone`
+instructions_changed = Signal()  # sent with `risk`, `user` and the `former` text, which is empty if it was the model's
+sector_changed = Signal()  # sent with `sector`, `verb` and `user`

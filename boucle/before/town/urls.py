@@ -7,6 +7,7 @@ from boucle.before.town.checks import views as checks_views
 from boucle.before.town.exposure import views as exposure_views
 from boucle.before.town.findings import views as findings_views
 from boucle.before.town.review import views as review_views
+from boucle.before.town.sectors import views as sectors_views
 
 app_name = "town"
 TOWN = "t/<slug:slug>/town/"
@@ -21,6 +22,9 @@ urlpatterns = [
     path(f"{TOWN}map.svg", exposure_views.map_image, name="map_image"),
     path(f"{TOWN}zones/", exposure_views.zone_list, name="zones"),
     path(f"{TOWN}zones/<int:number>/", exposure_views.change_zone, name="zone"),
+    path(f"{TOWN}sectors/", sectors_views.sector_list, name="sectors"),
+    path(f"{TOWN}sectors/add/", sectors_views.create_sector, name="sector_add"),
+    path(f"{TOWN}sectors/<int:number>/", sectors_views.edit_sector, name="sector"),
     path(f"{TOWN}people/<int:number>/", checks_views.edit_holder, name="holder"),
     path(LIST, views.record_list, name="list"),
     path(f"{LIST}add/", views.create_record, name="add"),

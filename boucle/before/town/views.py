@@ -28,6 +28,7 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 PAGE_SIZE = 50
+SECTORS = "sectors"  # the tab that is no list of records
 TABS: dict[Any, tuple[Content, ...]] = {
     _("Contacts"): (Content.DIRECTORY, Content.RESERVE),
     _("Places"): (Content.STAKES, Content.REFUGES),

@@ -55,6 +55,7 @@ QUANTITY = "quantite|nombre|qte|quantity|nb"
 PHONE = "telephone|tel|phone|numero de telephone|num tel"  # these do not say whose number it is
 LANDLINE = "telephone fixe|tel fixe|fixe"
 PRIVATE_PHONE = "telephone prive|portable|mobile|telephone du contact|telephone contact|tel portable|gsm"
+FORMER = r"^ancien(ne)?s? |\bancien(ne)?$"  # a pattern for the header of details that no longer hold
 PHONE_WORDS = "telephone|tel|phone|telephones|portable|mobile|gsm"  # anywhere in a header
 ANY_PHONE = rf"{PHONE_WORDS}|tel\d|telephonique|port|fixe|telefoon|telefon"  # a pattern, for lists of people
 EMAIL = (
@@ -188,3 +189,7 @@ def drop_copies(headers: Sequence[str], rows: Sequence[files.Row]) -> list[str]:
         if any(content := tuple(row.cells.get(header, "") for row in rows)):
             by_content.setdefault(content, header)
     return list(by_content.values())
+
+
+def is_former(header: str) -> bool:
+    return re.search(FORMER, files.normalize_header(header)) is not None

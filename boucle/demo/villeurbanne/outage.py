@@ -23,7 +23,7 @@ MEASURES = (
     dominos.DemoMeasure("Onze batteries prêtées par la pharmacie", 3_300, "trois semaines", "d-nord", "f-nord", 6),
 )
 
-ANSWERS = {"duration": 24 * 60, "water": "tower", "water_reserve": None, "radio": "no", "devices": 11}
+ANSWERS = {"water": "tower", "water_reserve": None, "radio": "no", "devices": 11}
 GENERATOR_HOURS = {
     "Poste de commandement communal": "48",
     "EHPAD du Parc (fictif)": "4",

@@ -11,6 +11,7 @@ from django.db.models import F, OuterRef, Q, QuerySet, Subquery, prefetch_relate
 
 from boucle.foundation.core import clock, fast_select, formatting
 from boucle.foundation.core.languages import site_language
+from boucle.foundation.situations import registry
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.situations.models import Situation, SituationQuerySet, Template, Theme
 from boucle.foundation.territories import queries as territories_queries
@@ -258,13 +259,20 @@ def build_template_fields(chosen: Template | None, territory: Territory) -> Situ
     fields: dict[str, Any] = {**DEFAULT_FIELDS, **{name: content[name] for name in COPIED_FIELDS if name in content}}
     fields |= {name: content[name] for name in ("decision_hours", "review_days") if name in content}
     fields["end_review_on"] = clock.today() + timedelta(days=content.get("end_review_days", DEFAULT_END_REVIEW_DAYS))
-    fields["instructions"] = [
-        _localize_instruction(each, territory.country) for each in content.get("instructions", ())
-    ]
+    fields["instructions"] = list_instructions(chosen, territory) if chosen else []
     fields["themes"] = list_themes_by_slug(content.get("themes", ()))
     if chosen:
         fields["name"] = build_default_name(chosen, territory)
     return cast(SituationFields, fields)
+
+
+def list_instructions(chosen: Template | None, territory: Territory, hazard: str = "", name: str = "") -> list[str]:
+    """Return the instructions with which a situation starts. `hazard` is by default the template's."""
+    content = chosen.content if chosen else {}
+    lines = [_localize_instruction(each, territory.country) for each in content.get("instructions", ())]
+    for find in registry.INSTRUCTION_FINDERS:
+        lines = find(territory, hazard or content.get("hazard", ""), name, lines)
+    return lines
 
 
 @site_language()

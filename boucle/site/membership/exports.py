@@ -13,6 +13,7 @@ from boucle.before.plans.models import Plan
 from boucle.before.plans.printing import content, documents
 from boucle.before.town.models import Risk
 from boucle.before.town.records import types
+from boucle.before.town.records.forms import SHEET_FIELDS
 from boucle.before.town.records.queries import select_records
 from boucle.commons.opendata.exports import csv_file
 from boucle.commons.opendata.queries import records
@@ -113,9 +114,10 @@ def _iter_subscribers(commune: Territory) -> Iterator[list[Any]]:
 
 def _iter_risks(commune: Territory) -> Iterator[list[Any]]:
     """The first columns are those of the national list (GASPAR), which is what the import of risks reads."""
-    yield ["cod_commune", "lib_commune", "lib_risque", "num_risque", "hazard", "consequence"]
+    yield ["cod_commune", "lib_commune", "lib_risque", "num_risque", "hazard", "consequence", *SHEET_FIELDS]
     for each in select_records(Risk, commune):
-        yield [commune.code, commune.name, each.label, each.code, each.hazard, each.consequence]
+        own = [getattr(each, name) for name in ("label", "code", "hazard", "consequence", *SHEET_FIELDS)]
+        yield [commune.code, commune.name, *own]
 
 
 def _iter_records(type_: types.EntryType, commune: Territory) -> Iterator[list[Any]]:

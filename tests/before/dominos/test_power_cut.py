@@ -1,5 +1,6 @@
 """From a private plan without coordinates to a timeline, tasks and a section."""
 
+import re
 from importlib import import_module
 from typing import Any
 
@@ -46,7 +47,7 @@ def post(plan: Plan, route: str = "power_cut", **data: Any) -> Any:
 
 def answer(plan: Plan, **data: Any) -> Any:
     sites = {f"generator_site-{each.pk}": data.pop(each.variety, "") for each in Site.objects.filter(variety__in=data)}
-    return post(plan, "power_cut_questions", **{"duration": 1440, "water": "unknown", "radio": "no", **sites, **data})
+    return post(plan, "power_cut_questions", **{"water": "unknown", "radio": "no", **sites, **data})
 
 
 def read_losses(page: Any) -> dict[str, tuple[float, bool]]:
@@ -65,7 +66,7 @@ def test_knowing_nothing_gives_a_timeline_of_assumed_figures(plan: Plan) -> None
         "Eau du robinet": (12, True),
         "Clinique du Parc": (16, True),
     }
-    assert read_main(page).get("region", "Ce qui s’arrête").text.count("supposé") == 9
+    assert read_main(page).get("region", "Combien de temps chaque site tient").text.count("supposé") == 9
     assert "Alimentation de secours inconnue" in page.text
 
 
@@ -80,8 +81,8 @@ def test_answers_and_the_plan_replace_assumptions(plan: Plan) -> None:
         (5, False),
     ]
     assert "Pompes d’eau potable" not in lost
-    holding = answer(plan, water="gravity", care="48", devices=0).context["result"].holding
-    expected = {"Eau du robinet": False, "Les Tilleuls": False, "Clinique du Parc": True}
+    holding = answer(plan, water="gravity", care="72", devices=0).context["result"].holding
+    expected = {"Eau du robinet": False, "Les Tilleuls": False}
     assert {each.site.name: each.is_assumed for each in holding} == expected
 
 
@@ -155,9 +156,13 @@ def test_the_result_follows_the_records_without_new_answers(plan: Plan) -> None:
     Site.objects.filter(pk=add_site(plan, "care", "Les Lilas").pk).update(people=64)
     Site.objects.filter(variety="school").update(is_retired=True)
     page = plan_pages.client_for(plan.created_by).get(url("power_cut", plan.slug))
-    shown = " ".join(read_main(page).get("region", "Ce qui s’arrête").text.split())
-    assert "Les Lilas supposé 64 personnes" in shown and "Les Tilleuls" in shown and "Jaurès" not in shown
-    assert "Clinique du Parc supposé Nombre de personnes inconnu" in shown
+    shown = " ".join(read_main(page).get("region", "Combien de temps chaque site tient").text.split())
+    assert (
+        re.search("Les Lilas Aussitôt supposé ?64 personnes", shown)
+        and "Les Tilleuls" in shown
+        and "Jaurès" not in shown
+    )
+    assert re.search("Clinique du Parc Après 16 h supposé ?Nombre de personnes inconnu", shown)
 
 
 @pytest.mark.parametrize("duration", [180, 1440, 4320])

@@ -11,7 +11,6 @@ from django.db import connection
 from django.urls import reverse
 from django.utils import translation
 
-from boucle.before.plans import hazards
 from boucle.before.plans.activation.instructions import list_first_instructions
 from boucle.before.plans.entries import types
 from boucle.before.plans.interview import model_text
@@ -24,6 +23,7 @@ from boucle.before.town.importing.risk_import import GASPAR_CODES, resolve_risk_
 from boucle.before.town.models import Disaster, HazardZone, Refuge, Risk, Role, Site
 from boucle.before.town.records.actions import editing
 from boucle.before.town.records.sets import TownEntries
+from boucle.before.town.risks.advice import ADVICE
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.foundation.core.icons import render_icon
 from boucle.foundation.documents import pdf
@@ -105,12 +105,12 @@ def test_every_code_of_the_register_has_instructions_and_an_alert_and_tasks_unle
     without_tasks = set()
     for code in CODES.split():
         hazard = resolve_risk_code(code, "")[1]
-        model, advice = model_text.load("hazards")[hazard], hazards.ADVICE[hazard]
-        assert model["consequence"] and model["advice"] and render_icon(advice.icon), code
+        model, advice = model_text.load("hazards")[hazard], ADVICE[hazard]
+        assert model["consequence"] and render_icon(advice.icon), code
         assert model_text.translate_alert(f"Bron : {model['alert']}")["en"], code
         with translation.override("en"):
             english = set(map(str, advice.steps))
-        assert len(english - set(map(str, advice.steps))) == 3, code
+        assert len(english - set(map(str, advice.steps))) == len(advice.steps) >= 3, code
         for country in map(model_text.load, model_text.COUNTRIES):
             tasks = model_text.fill(model, country["terms"]).get("tasks", ())
             assert {role for role, _minutes, _title in tasks} <= set(country["roles"]), code
@@ -134,7 +134,7 @@ def test_a_late_risk_gets_the_same_content_once_and_no_text_lists_the_risks(pcs)
         assert sorted(rows.exclude(hazard="").values_list("hazard", flat=True)) == expected
     assert sorted(pcs.scenarios.values_list("hazard", flat=True)) == ["", "flood", "volcano"]
     panels = build_content(get_leaflet(pcs.territory)).panels
-    assert [(len(each.steps), bool(each.role)) for each in panels] == [(3, True)] * 4
+    assert [(len(each.steps), bool(each.role)) for each in panels] == [(4, True)] * 4
     for plan in Plan.objects.all():
         assert not plan.sections.filter(hazard="", contribution__text__icontains="radon").exists()
 

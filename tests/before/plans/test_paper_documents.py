@@ -13,7 +13,6 @@ from boucle.before.plans.printing import content as printing_content
 from boucle.before.plans.printing import documents, packs
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.town.enums import Content
-from boucle.foundation.documents import blocks
 from boucle.foundation.documents import pdf as documents_pdf
 from boucle.foundation.lifecycle.models import ContactReading
 from config.translations import insert_no_break_spaces
@@ -182,9 +181,9 @@ def test_a_pack_lists_measures_in_chronological_order(plan: Plan) -> None:
     made = packs.build_pack(whole, "LOGISTIQUE")
     assert made is not None
     result = documents.build_pack_document(whole, made)
-    first = next(part for part in result.parts if part.title == "Actions").blocks[0]
-    assert isinstance(first, blocks.Table) and first.rows[0][0]
-    assert [row[1] for row in first.rows] == [
+    tables = [part.blocks[0] for part in result.parts if part.title in ("Votre première heure, par risque", "Ensuite")]
+    assert [len(each.rows) for each in tables] == [1, 1] and tables[0].rows[0][0]
+    assert [row[1] for each in tables for row in each.rows] == [
         "Amener et essayer le groupe n° 2",
         "Citerne à la maison de repos\nDix mètres cubes, raccord DN 45.",
     ]
@@ -223,8 +222,8 @@ def test_document_labels_are_in_the_language_of_the_reader(plan: Plan) -> None:
 
 
 def test_the_full_plan_includes_its_legal_coverage(plan: Plan) -> None:
-    last = documents.build_plan_document(printing_content.load_plan_content(plan, is_staff=False)).parts[-1]
-    assert last.title == "Obligations légales"
+    parts = documents.build_plan_document(printing_content.load_plan_content(plan, is_staff=False)).parts
+    [last] = [each for each in parts if each.title == "Obligations légales"]
     assert [block.kind for block in last.blocks] == ["prose", "table", "table"]
 
 

@@ -75,16 +75,6 @@ def test_a_belgian_leaflet_has_no_siren_and_none_of_the_plans_text(pgui):
     assert "BE-Alert" in text and "Gymnase" in text and "sirène" not in text and "Salle du conseil" not in text
 
 
-def test_the_leaflet_gives_the_plans_approved_instructions_to_residents(pgui):
-    flood = pgui.sections.get(hazard="flood").contribution
-    text = "**Déclenchement.** Cote secrète.\n\n**Consignes à la population.** Évacuez le quai."
-    type(flood).objects.filter(pk=flood.pk).update(text=text)
-    assert "Évacuez le quai" not in repr(build_content(get_leaflet(pgui.territory)))
-    pgui.sections.update(reviewed_on=clock.today())
-    printed = " ".join(read(pgui, "leaflet.pdf"))
-    assert "Évacuez le quai" in printed and "secrète" not in printed
-
-
 def test_the_print_page_leads_to_the_one_leaflet_and_warns_of_local_qr_codes(pcs, settings):
     client, url = plan_pages.client_for(pcs.created_by), f"/plans/{pcs.slug}/paper/"
     page = client.get(url).text
@@ -108,6 +98,5 @@ def test_official_risks_come_first_and_the_home_page_drops_none(pcs):
         plan=pcs, user=pcs.created_by, sections=[pcs.sections.get(content="risks")]
     )
     shown = list_risks(pcs.territory)
-    assert (shown[0].label, len(shown)) == ("Séisme", 8)
-    Risk.objects.update(code="1")
-    assert len(list_risks(pcs.territory)) == Risk.objects.count() > 8
+    assert (shown[0].label, len(shown)) == ("Séisme", Risk.objects.count())
+    assert len(shown) > 8

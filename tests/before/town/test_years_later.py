@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from boucle.before.plans.adoption.actions import adopt_plan
-from boucle.before.plans.printing import annexes
+from boucle.before.plans.printing import blank_forms
 from boucle.before.plans.printing.content import load_plan_content
 from boucle.before.plans.queries import build_section_url
 from boucle.before.town.checks import queries
@@ -59,5 +59,5 @@ def test_one_button_confirms_every_list_and_the_printed_updates_do_not_change(vi
     with clock.freeze(clock.now() + timedelta(days=400)):
         confirm_every_list(village)
         assert [name for name, count in queries.count_pending(village.place).items() if count] == [queries.PEOPLE]
-        [table] = next(annexes.list_form_parts(load_plan_content(village.plan, is_staff=True))).blocks
+        [table] = next(blank_forms.list_parts(load_plan_content(village.plan, is_staff=True))).blocks
     assert len([what for _day, what in table.rows if what]) == 1

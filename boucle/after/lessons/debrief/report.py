@@ -13,6 +13,7 @@ from django.utils.translation import pgettext
 
 from boucle.after.lessons.debrief import emergencies, people, queries, shortfalls
 from boucle.after.lessons.models import Change, Decision
+from boucle.before.plans.models import Played
 from boucle.before.plans.notes.tasks import queries as task_queries
 from boucle.during.crisis.enums import EntryKind, Priority
 from boucle.during.crisis.models import Room
@@ -50,6 +51,7 @@ def build_report(room: Room) -> Document:
             *crisis_map.list_parts(room, room.zones.all(), room.shelters.all()),
             _build_decisions(room),
             _build_shortfalls(room),
+            *_iter_observations(situation),
             *_iter_findings(situation),
             *_iter_follow_up(situation),
             *(
@@ -80,6 +82,13 @@ def _build_table(title: str, columns: dict[str, int], rows: Sequence[Sequence[st
     return Part(
         title, facts=note, blocks=[Table("", list(columns), rows, widths=list(columns.values()), has_row_headers=False)]
     )
+
+
+def _iter_observations(situation: Situation) -> Iterator[Part]:
+    played = Played.objects.filter(activation__situation=situation).select_related("inject")
+    if rows := [[_format_time(each.at), each.inject.title, each.inject.expected, each.seen] for each in played]:
+        columns = {_("Day and time"): 1, _("Event"): 2, _("Expected reaction"): 2, _("Observed"): 2}
+        yield _build_table(_("Injects played and observations"), columns, rows)
 
 
 def _iter_findings(situation: Situation) -> Iterator[Part]:

@@ -50,7 +50,7 @@ def inventory_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     tests = dict.fromkeys(plans, _("Test a power cut"))
     for test in power_cut_queries.select_power_cuts(place) if request.user.is_authenticated else []:
         if plans_rules.is_staff(test.plan, request.user):
-            tests[test.plan] = power_cut_queries.format_title(test)
+            tests[test.plan] = power_cut_queries.format_title()
     response = layout.render_page(
         request, "dominos/list.html", {"place": place, "rows": inventories, "can_manage": can_manage, "tests": tests}
     )

@@ -48,6 +48,11 @@ class VitalSite:
     point: tuple[float | None, float | None] = (None, None)
     is_vital: bool = True
     minutes: int | None = None  # its autonomy, if the plan gives one
+    refuge_id: int | None = None
+
+    @property
+    def is_shelter(self) -> bool:
+        return self.refuge_id is not None
 
 
 @dataclass(frozen=True)
@@ -137,9 +142,8 @@ def _convert_shelter(shelter: Refuge) -> VitalSite:
     hours = shelter.hours_without_power
     point = (shelter.lat, shelter.lon)
     minutes = None if hours is None else round(min(max(60 * hours, 0), MAX_MINUTES))
-    return VitalSite(
-        f"shelter-{shelter.pk}", shelter.name, Kind.OTHER, shelter.seats or shelter.beds, point, True, minutes
-    )
+    size = shelter.seats or shelter.beds
+    return VitalSite(f"shelter-{shelter.pk}", shelter.name, Kind.OTHER, size, point, True, minutes, shelter.pk)
 
 
 def _pumps_drinking_water(site: VitalSite) -> bool:

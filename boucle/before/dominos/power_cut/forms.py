@@ -1,4 +1,4 @@
-"""The six questions of a power cut test."""
+"""The questions of a power cut test."""
 
 from typing import Any
 
@@ -32,17 +32,6 @@ class GeneratorField(forms.ChoiceField):
 
 
 class QuestionsForm(forms.Form):
-    duration = forms.TypedChoiceField(
-        label=gettext_lazy("How long does the power cut last?"),
-        choices=[
-            (3 * 60, gettext_lazy("3 hours, as in load shedding")),
-            (24 * 60, gettext_lazy("A whole day")),
-            (72 * 60, gettext_lazy("3 days, as after a storm")),
-        ],
-        coerce=int,
-        initial=24 * 60,
-        widget=forms.RadioSelect,
-    )
     water = forms.ChoiceField(
         label=gettext_lazy("Where does the tap water come from?"),
         choices=[

@@ -24,6 +24,7 @@ from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 
 TASK_NAMESPACE = UUID("0199f3b4-7a21-7e58-8c0d-3f6e92a4b1c7")
+HORIZON_MINUTES = 72 * 60  # a shorter cut is the start of the same timeline
 MAX_LIST_LENGTH = 2400  # characters; three lists must fit in a section's staff text
 
 
@@ -63,10 +64,12 @@ def select_power_cuts(territory: Territory) -> QuerySet[PowerCut]:
     return PowerCut.objects.filter(plan__territory=territory, plan__replaced_by=None).select_related("plan__territory")
 
 
-def format_title(test: PowerCut) -> str:
-    return _("If the power is off for %(duration)s") % {
-        "duration": formatting.format_duration(test.answers["duration"])
-    }
+def format_title() -> str:
+    return _("What a power cut stops, hour by hour")
+
+
+def find_current(territory: Territory) -> PowerCut | None:
+    return select_power_cuts(territory).last()
 
 
 def find_power_cut(plan: Plan) -> PowerCut | None:
@@ -75,12 +78,12 @@ def find_power_cut(plan: Plan) -> PowerCut | None:
 
 def compute_result(test: PowerCut) -> Result:
     town = draft.build_draft(test.plan, test.answers)
-    lost = _find_losses(town, test.answers["duration"])
+    lost = _find_losses(town, HORIZON_MINUTES)
     return Result(
-        format_title(test),
+        format_title(),
         [each for code, each in lost.items() if code != draft.GRID],
         _list_holding(town, lost),
-        dict([*_list_town_gaps(test, town, lost), *_list_site_gaps(town, lost, test.answers["duration"])]),
+        dict([*_list_town_gaps(test, town, lost), *_list_site_gaps(town, lost, HORIZON_MINUTES)]),
     )
 
 
@@ -113,11 +116,11 @@ def format_staff_text(test: PowerCut) -> str:
     result = compute_result(test)
     lists = {
         _("What stops"): [f"{each.when} – {name(each)}. {each.cause}" for each in result.lost],
-        _("What keeps running"): [name(each) for each in result.holding],
+        _("What still runs after three days"): [name(each) for each in result.holding],
         _("Actions to prepare"): list(result.gaps.values()),
     }
     parts = [f"**{title}**\n\n{_format_list(lines)}" for title, lines in lists.items() if lines]
-    return core_text.clean("\n\n".join([f"{result.title}…", *parts]))
+    return core_text.clean("\n\n".join([f"{result.title}.", *parts]))
 
 
 def _find_losses(town: draft.Draft, duration: int) -> dict[str, Outcome]:

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.dominos import rules
 from boucle.before.dominos.inventory import queries as inventory_queries
-from boucle.before.dominos.power_cut import actions, forms, queries
+from boucle.before.dominos.power_cut import actions, chart, forms, queries
 from boucle.before.plans import queries as plans_queries
 from boucle.before.plans import rules as plans_rules
 from boucle.before.plans import views as plans_views
@@ -19,7 +19,7 @@ from boucle.foundation.situations.views import layout
 
 @member_view("GET", "POST")
 def answer_questions(request: MemberRequest, slug: str) -> HttpResponse:
-    """Ask the six questions that test a power cut on the town's sites."""
+    """Ask the questions that test a power cut on the town's sites."""
     plan, user = plans_views.get_managed_plan(request, slug)
     test = queries.find_power_cut(plan)
     return form_pages.form_page(
@@ -30,8 +30,8 @@ def answer_questions(request: MemberRequest, slug: str) -> HttpResponse:
         next_url=reverse("dominos:power_cut", args=[slug]),
         template="dominos/power_cut/questions.html",
         title=_("Test a power cut"),
-        lede=_("Six questions. Where you do not know, we assume a figure and mark it."),
-        submit_label=_("See what stops"),
+        lede=_("Five questions. Where you do not know, we assume a figure and mark it."),
+        submit_label=_("Save"),
         cancel_url=reverse("plans:plan", args=[slug]),
     )
 
@@ -62,6 +62,8 @@ def power_cut_result(request: MemberRequest, slug: str) -> HttpResponse:
         "can_manage": plans_rules.can_manage(plan, user),
         "inventories": [each for each in inventories if rules.can_read(each, user)],
         "result": result,
+        "bars": chart.list_bars(result),
+        "ticks": chart.list_ticks(),
         "gaps": [(title, tasks.get(gap)) for gap, title in result.gaps.items()],
         "lacks_tasks": bool(result.gaps.keys() - tasks.keys()),
         "state": queries.get_section_state(test),

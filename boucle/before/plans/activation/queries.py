@@ -16,6 +16,7 @@ from boucle.before.plans.registry import PastLesson
 from boucle.before.plans.sections import engine as sections_engine
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.core import clock
+from boucle.foundation.situations.enums import Hazard
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories import queries as territories_queries
@@ -221,3 +222,8 @@ def get_exercise_url(exercise: Exercise) -> str:
     if exercise.scenario_id is None:
         return reverse("plans:scenarios", args=[exercise.plan.slug])
     return reverse("plans:scenario", args=[exercise.plan.slug, exercise.scenario_id])
+
+
+def list_study_actions(town: Territory, hazard: str) -> Sequence[registry.StudyAction]:
+    study = registry.find_power_cut_study(town) if hazard == Hazard.SHEDDING else None
+    return study.actions if study else ()

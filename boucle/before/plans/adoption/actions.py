@@ -1,5 +1,6 @@
 """Adopt a plan, or confirm that it is still right. Neither publishes any of its sections."""
 
+from collections.abc import Mapping
 from datetime import date
 
 from django.db import transaction
@@ -8,13 +9,14 @@ from django.utils.translation import gettext as _
 from boucle.before.plans import actions, queries, rules
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.leaflet import actions as leaflet_actions
-from boucle.before.plans.models import Plan
+from boucle.before.plans.models import MayorApproval, Plan
 from boucle.before.plans.printing import actions as printing_actions
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections import changes
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories.models import Territory
 
 
 def adopt_plan(*, plan: Plan, user: User, on: date, publishes_leaflet: bool = False, seen: int | None = None) -> None:
@@ -40,4 +42,16 @@ def confirm_plan(*, plan: Plan, user: User, seen: int | None = None) -> None:
         sections_actions.verify_section(section=section, user=user)
     plan.reread_on = clock.today()
     plan.save(update_fields=["reread_on"])
+    actions.invalidate_pages(plan)
+
+
+@transaction.atomic
+def record_mayors(*, plan: Plan, user: User, dates: Mapping[Territory, date | None]) -> None:
+    """Record the date of each mayor's order. Once every commune has one, the legal duty is met."""
+    rules.check_manage(plan, user)
+    plan.mayor_approvals.filter(commune__in=dates).delete()
+    MayorApproval.objects.bulk_create(MayorApproval(plan=plan, commune=each, on=on) for each, on in dates.items() if on)
+    given = list(filter(None, dates.values()))
+    if given and len(given) == len(dates):
+        actions.add_milestone(plan=plan, user=user, type=MilestoneType.MAYORS, on=max(given))
     actions.invalidate_pages(plan)

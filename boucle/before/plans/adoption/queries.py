@@ -4,21 +4,31 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from django.urls import reverse
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.before.plans import queries
-from boucle.before.plans.interview import model_text
+from boucle.before.plans.adoption import approvals
+from boucle.before.plans.entries import pooled
+from boucle.before.plans.interview import imported, model_text
 from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.plans.law import coverage
 from boucle.before.plans.law.engine import Verdict
-from boucle.before.plans.models import Plan
+from boucle.before.plans.models import Message, Plan
 from boucle.before.plans.sections import state, tree
 from boucle.before.town.enums import MEETING_PLACES, Content
 from boucle.before.town.exposure import census
 from boucle.before.town.exposure import queries as exposure_queries
-from boucle.before.town.models import Refuge
+from boucle.before.town.models import Refuge, Risk
+from boucle.before.town.records.queries import select_records
+from boucle.before.town.risks.queries import group_risks
+from boucle.before.town.sectors import queries as sectors_queries
+from boucle.foundation.core.text import truncate
+from boucle.foundation.situations.enums import Hazard
 from boucle.foundation.territories.models import Territory
+
+MAX_DETAIL_LENGTH = 200
 
 
 class Gap(NamedTuple):
@@ -30,11 +40,67 @@ class Gap(NamedTuple):
 
 def list_gaps(plan: Plan) -> list[Gap]:
     return [
-        *_iter_exposed_places(plan.territory),
+        *list_record_gaps(plan),
         *_iter_missing_numbers(plan.territory),
         *_iter_section_gaps(plan),
         *_iter_legal_gaps(plan),
     ]
+
+
+def list_record_gaps(plan: Plan) -> list[Gap]:
+    """Return what the sheets, the sectors, the shelters and the approvals lack."""
+    town = plan.territory
+    return [
+        *_iter_exposed_places(town),
+        *_iter_risk_gaps(plan),
+        *_iter_sector_gaps(town),
+        *_iter_shelter_gaps(town),
+        *_iter_review_gaps(plan),
+    ]
+
+
+def _iter_risk_gaps(plan: Plan) -> Iterator[Gap]:
+    town = plan.territory
+    groups = group_risks(select_records(Risk, town))
+    url = reverse("town:list", args=[town.slug, Content.RISKS.value])
+    if unrated := [each[0].label for each in groups if not any(risk.likelihood and risk.gravity for risk in each)]:
+        yield Gap(_("No likelihood or gravity"), ", ".join(unrated), url, "triangle-alert")
+    local = [each for each in groups if each[0].hazard in exposure_queries.LOCAL_HAZARDS]
+    if unwatched := [each[0].label for each in local if not any(risk.thresholds for risk in each)]:
+        yield Gap(_("No threshold"), ", ".join(unwatched), url, "triangle-alert")
+    known = pooled.list_hazards(town) if pooled.map_sections(plan) else {each[0].hazard for each in groups}
+    planned = set(plan.sections.values_list("hazard", flat=True))
+    unplanned = [code for code in model_text.list_hazard_codes() if code in known - planned]
+    if unplanned and plan in imported.list_drafted_plans(town):
+        names = capfirst(", ".join(str(Hazard(each).label) for each in unplanned))
+        yield Gap(_("No scenario"), names, reverse("plans:interview", args=[town.slug]), "list-checks")
+
+
+def _iter_sector_gaps(town: Territory) -> Iterator[Gap]:
+    url = reverse("town:sectors", args=[town.slug])
+    if zones := sectors_queries.list_zones_without_sector(town):
+        yield Gap(_("No evacuation sector"), ", ".join(map(str, zones)), url, "map-pin")
+    sectors = sectors_queries.select_sectors(town)
+    if partial := [each.name for each in sectors if not (each.area_name and each.assembly_point and each.refuge)]:
+        yield Gap(_("Sector without an area, an assembly point or a shelter"), ", ".join(partial), url, "map-pin")
+
+
+def _iter_shelter_gaps(town: Territory) -> Iterator[Gap]:
+    locked = select_records(Refuge, town).exclude(contact__phone__gt="")
+    if names := ", ".join(locked.values_list("name", flat=True)):
+        url = reverse("town:list", args=[town.slug, Content.REFUGES.value])
+        yield Gap(_("Shelter without a keyholder’s phone"), names, url, "phone")
+
+
+def _iter_review_gaps(plan: Plan) -> Iterator[Gap]:
+    messages = Message.objects.filter(section__plan=plan, needs_review=True).select_related("section__contribution")
+    for message in messages:
+        url = reverse("plans:entry", args=[message.section.contribution.reference, message.pk])
+        yield Gap(_("To review: the instructions have changed"), message.title, url, "megaphone")
+    waiting = [each.authority for each in approvals.list_approvals(plan)[1:] if each.on is None]
+    if waiting and approvals.needs_mayors(plan):
+        url = reverse("plans:law_mayors", args=[plan.slug])
+        yield Gap(_("Dates of the mayors’ orders"), truncate(" · ".join(waiting), MAX_DETAIL_LENGTH), url, "scale")
 
 
 def _iter_exposed_places(town: Territory) -> Iterator[Gap]:

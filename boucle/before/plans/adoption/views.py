@@ -1,6 +1,7 @@
 """The page on which a coordinator reads the whole plan, and adopts or confirms it."""
 
 import re
+from dataclasses import replace
 from typing import Any
 
 from django import forms
@@ -11,7 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.before.plans import views
-from boucle.before.plans.adoption import actions, queries
+from boucle.before.plans.adoption import actions, approvals, queries
 from boucle.before.plans.leaflet import queries as leaflet_queries
 from boucle.before.plans.models import Plan
 from boucle.before.plans.printing import content, parts
@@ -21,6 +22,7 @@ from boucle.foundation.accounts.views.current_user import MemberRequest, member_
 from boucle.foundation.core import clock, form_pages
 from boucle.foundation.core.fields import DateField
 from boucle.foundation.core.params import get_seen
+from boucle.foundation.documents.blocks import Part
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.forms import VersionedForm
 
@@ -30,6 +32,42 @@ ADOPTION_ORDER = re.compile(r"(?i)arrêté d.adoption|adoption order")
 class AdoptionForm(VersionedForm):
     on = DateField(label=gettext_lazy("Date of the decision"), initial=clock.today)
     publishes_leaflet = forms.BooleanField(label=gettext_lazy("Publish the leaflet for residents"), required=False)
+
+
+class MayorsForm(forms.Form):
+    hides_optional = True
+
+    def __init__(self, *args: Any, plan: Plan, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.communes = {f"commune_{each.code}": each for each in approvals.list_communes(plan)}
+        dates = dict(plan.mayor_approvals.values_list("commune", "on"))
+        for name, commune in self.communes.items():
+            self.fields[name] = DateField(label=commune.name, required=False, initial=dates.get(commune.pk))
+
+    def clean(self) -> None:
+        for name in [name for name, day in self.cleaned_data.items() if day and day > clock.today()]:
+            self.add_error(name, _("This date has not come yet."))
+
+
+@member_view("GET", "POST")
+def record_mayors(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """Record when each commune's mayor adopted its group's plan."""
+    plan, user = views.get_managed_plan(request, slug)
+    form = MayorsForm(form_pages.get_post_data(request), plan=plan)
+
+    def save(data: dict[str, Any]) -> None:
+        actions.record_mayors(plan=plan, user=user, dates={each: data[name] for name, each in form.communes.items()})
+
+    return form_pages.form_page(
+        request,
+        form,
+        save=save,
+        success=_("Your changes are saved."),
+        next_url=reverse("plans:law", args=[slug]),
+        cancel_url=reverse("plans:law", args=[slug]),
+        title=_("Dates of the mayors’ orders"),
+        lede=plan.name,
+    )
 
 
 @member_view("GET", "POST")
@@ -69,7 +107,12 @@ def _load_reading(plan: Plan, reader: User) -> dict[str, Any]:
         "plan": plan,
         "is_staff": True,
         "posts": whole_plan.command_posts,
-        "sections": [(each.section, parts.build_section_part(each)) for each in whole_plan.sections],
+        "sections": [(each.section, _join(parts.list_whole_parts(whole_plan, each))) for each in whole_plan.sections],
         "order": next(orders, None),
+        "needs_mayors": approvals.needs_mayors(plan),
         "gaps": queries.list_gaps(plan),
     }
+
+
+def _join(own: list[Part]) -> Part:
+    return replace(own[0], blocks=[block for each in own for block in each.blocks])

@@ -16,8 +16,8 @@ from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Card, EntryChange, Milestone, Plan, Section
 from boucle.before.plans.queries import REMOVED_STATES
-from boucle.before.town.enums import EntryVerb, StakeType
-from boucle.before.town.models import Entry, Record, Reserve, Role, Site
+from boucle.before.town.enums import Content, EntryVerb, StakeType
+from boucle.before.town.models import Entry, Record, Reserve, Role, Sector, Site
 from boucle.before.town.records import queries as records_queries
 from boucle.before.town.records.actions import locking, ordering
 from boucle.before.town.records.sets import EntrySet
@@ -25,6 +25,7 @@ from boucle.before.town.review import actions as review_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
@@ -179,3 +180,12 @@ def replace_list(*, section: Section) -> None:
 def revive_records(*, section: Section) -> None:
     if section.content in types.RELATIONS:
         review_actions.revive_records(list(SectionEntries(section).select().filter(is_retired=True)))
+
+
+def log_sector_change(*, sector: Sector, verb: EntryVerb, user: User, **kwargs: Any) -> None:
+    """Date the change in each plan's list of risks, because the plan prints its town's sectors."""
+    lists = Section.objects.filter(plan__territory=sector.town_id, content=Content.RISKS)
+    firsts = {each.plan_id: each for each in lists.exclude(contribution__state__in=REMOVED_STATES).order_by("-pk")}
+    name = fit(EntryChange, "name", site_gettext("Evacuation sector: %(name)s") % {"name": sector.name})
+    fields = {"content": Content.RISKS, "entry": 0, "name": name, "verb": verb, "at": clock.now(), "by": user}
+    EntryChange.objects.bulk_create(EntryChange(section=each, **fields) for each in firsts.values())

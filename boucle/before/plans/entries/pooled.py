@@ -4,23 +4,26 @@ None of it is about a person, so a commune that grants only figures is included.
 their commune has itself published.
 """
 
+import hashlib
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from django.db.models import Count, Min, QuerySet
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
+from django.utils.translation import ngettext, pgettext
 
 from boucle.before.plans.entries.presets import match_public
 from boucle.before.plans.entries.queries import select_active_sections
 from boucle.before.plans.enums import Hazard
-from boucle.before.plans.models import Plan, Section
+from boucle.before.plans.models import AdoptedCopy, Milestone, Plan, Section
 from boucle.before.town.enums import MEETING_PLACES, NEVER_OPEN_STAKES, Content, StakeType
 from boucle.before.town.models import Equipment, Refuge, Risk, Site
 from boucle.before.town.records import offers
 from boucle.before.town.records.queries import format_value
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.documents.blocks import Table
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import KnownRisk, Territory
@@ -47,7 +50,35 @@ def build_table(group: Territory, content: str, *, is_public: bool) -> Table | N
     """Return None if the communes have nothing to show."""
     records = select_records(group, content)
     table = BUILDERS[content](group, records.filter(match_public(records.model)) if is_public else records)
-    return table if table.rows else None
+    return replace(table, caption=f"{table.caption} ({_describe_reach(group, content)})") if table.rows else None
+
+
+def _describe_reach(group: Territory, content: str) -> str:
+    """A table of three communes must not be read as that of all sixty."""
+    communes = Territory.objects.filter(outward__outside=group, level=Level.COMMUNE)
+    towns = set(select_records(group, content).values_list("town", flat=True))
+    if content == Content.RISKS:
+        towns.update(_select_known_risks(group).values_list("territory", flat=True))
+    counts = {"count": len(towns), "total": communes.count()}
+    return ngettext("%(count)d commune of %(total)d", "%(count)d communes of %(total)d", len(towns)) % counts
+
+
+@site_language()
+def compute_digest(plan: Plan) -> str:
+    """Return a fingerprint of the tables that a plan reads from its communes, or "" if it has none."""
+    tables = [build_table(plan.territory, each, is_public=False) for each in sorted(map_sections(plan).values())]
+    rows = [table.rows if table else () for table in tables]
+    return hashlib.blake2b(repr(rows).encode(), digest_size=16).hexdigest() if tables else ""
+
+
+def has_changed_since(adoption: Milestone) -> bool:
+    """Return whether the communes' tables differ from those adopted. Without a fingerprint, only additions show."""
+    plan = adoption.plan
+    copies = AdoptedCopy.objects.filter(milestone=adoption)
+    if digest := copies.values_list("pooled_digest", flat=True).first():
+        return bool(digest != compute_digest(plan))
+    lists = (select_records(plan.territory, content) for content in map_sections(plan).values())
+    return any(each.filter(added_on__gt=adoption.written_on).exists() for each in lists)
 
 
 def has_records(group: Territory, content: str, conditions: Mapping[str, Any]) -> bool:

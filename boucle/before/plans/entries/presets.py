@@ -28,6 +28,7 @@ class PresetMessage:
     language: str
     hazard: str  # a value of situations.Hazard; empty: any
     channel: Any  # lazy: "text message"
+    needs_review: bool = False
 
 
 def list_preset_messages(territory: Territory) -> list[PresetMessage]:
@@ -53,6 +54,7 @@ def list_preset_messages(territory: Territory) -> list[PresetMessage]:
             language=message.language,
             hazard=message.hazard,
             channel=message.get_channel_display(),
+            needs_review=message.needs_review,
         )
         for message in found
     ]

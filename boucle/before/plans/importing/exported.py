@@ -23,6 +23,7 @@ from boucle.before.plans.importing.engine.outline import Chapter
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Measure, Section
 from boucle.before.plans.models.section import PHASE_LABELS
+from boucle.before.plans.sheets import parts as sheets_parts
 from boucle.before.plans.templatetags.plans_active import after_start
 from boucle.before.town.enums import Content, Discipline, Ownership
 from boucle.before.town.records.types import EntryType
@@ -68,14 +69,6 @@ def read_plan(blocks: Sequence[Block]) -> ExportedPlan | None:
 
 
 def _read_chapters(blocks: Sequence[Block], name: str) -> ExportedPlan | None:
-    annexes = {_("Alert chart"), _("Organisation chart"), _("Map and hazard zones"), _("Legal requirements")}
-    annexes |= {
-        _("Table of updates"),
-        _("Blank log"),
-        _("Blank shelter register"),
-        _("Where to go"),
-        _("Useful numbers"),
-    }
     headings = {at: each for at, each in enumerate(blocks) if isinstance(each, Paragraph) and each.level}
     chapters: list[ExportedChapter] = []
     introduction = ""
@@ -83,13 +76,26 @@ def _read_chapters(blocks: Sequence[Block], name: str) -> ExportedPlan | None:
     for start, end in pairwise([*headings, len(blocks)]):
         heading = headings[start]
         content = list(_restore_blocks(blocks[start + 1 : end]))
-        if heading.text in annexes:
+        if heading.text.startswith(_squeeze(_("Leaflet for residents"))):  # the last annex, with headings of its own
+            generated.append(heading.text)
+            break
+        if _is_generated(heading.text):
             generated.append(heading.text)
         elif heading.text == _("Purpose") and not introduction and not chapters:
             introduction = "\n\n".join(map(markdown.format_block, content))
         else:
             chapters.append(_read_chapter(ExportedChapter(NUMBER.sub("", heading.text), heading.level), content))
     return ExportedPlan(name, introduction, chapters, generated) if chapters else None
+
+
+def _is_generated(title: str) -> bool:
+    annexes = (
+        *(_("Where to go"), _("Alert chart"), _("Organisation chart"), _("Useful numbers"), _("The mayors")),
+        *(_("Evacuation sectors"), _("The day before an announced load shedding"), _("Map and hazard zones")),
+        *(_("Legal requirements"), _("Approvals"), _("Table of updates"), _("Blank log")),
+        *(_("Blank shelter register"), _("Blank situation report"), _("Blank press release")),
+    )
+    return title in map(_squeeze, annexes) or title.startswith(_squeeze(sheets_parts.format_title("")))
 
 
 def _read_chapter(chapter: ExportedChapter, content: list[Block]) -> ExportedChapter:

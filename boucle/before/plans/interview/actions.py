@@ -29,7 +29,7 @@ from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
 
 RETENTION = timedelta(days=90)
-HAZARD_PARAGRAPHS = {"trigger": "Déclenchement", "advice": "Consignes à la population"}
+HAZARD_PARAGRAPHS = {"trigger": "Déclenchement"}
 
 
 @transaction.atomic

@@ -8,6 +8,7 @@ from django.utils import translation
 from django.utils.text import capfirst
 
 from boucle.before.plans.enums import Channel, Hazard
+from boucle.before.plans.instructions.alerts import compose_alert
 from boucle.before.plans.interview import model_text, queries
 from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.town.enums import Content
@@ -132,7 +133,12 @@ class Draft:
         ]
 
     def _list_alerts(self) -> list[Row]:
-        alerts = [(code, hazard["name"], hazard["alert"]) for code, hazard in self._named_hazards.items()]
+        own = {each.hazard: each.instructions for each in self._risks if each.instructions}
+        with site_language():
+            alerts = [
+                (code, hazard["name"], compose_alert(code, own.get(code, "")))
+                for code, hazard in self._named_hazards.items()
+            ]
         alerts += [("", title, text) for title, text in self.shared["alerts"]]
         written = self.imported.list_entries(Content.MESSAGES) if self.imported.is_drafted else []
         if self.imported.is_drafted:

@@ -204,8 +204,10 @@ class PlacesForm(StepForm):
             post.is_required = True
             post.defaults = {**post.defaults, **self._suggest_hall()}
         self.lists[_("Where the crisis team meets")] = [post, fallback]
-        shown = ["name", "address", "seats", "beds", "is_open", *([] if self.is_group else ["is_offered"])]
+        shown = ["name", "address", "seats", "beds", "contact_name", "contact_phone", "is_open"]
+        shown += [] if self.is_group else ["is_offered"]
         blank = Row("shelter", _("Add a shelter"), self.imported.get_set(Content.REFUGES), shown)
+        blank.hint = _("The person is whoever has its keys at night. Their details are never public.")
         recorded = self.list_recorded(blank, self.imported.list_entries(Content.REFUGES))
         self.lists[_("Shelters")] = [*recorded, *self.list_blanks(blank, 3, unfolded=0 if recorded else 1)]
 

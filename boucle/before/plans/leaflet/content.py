@@ -11,16 +11,16 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.before.plans import blanks, hazards
-from boucle.before.plans.entries.presets import ACTIVE_STATES
+from boucle.before.plans import blanks
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.leaflet import queries
-from boucle.before.plans.models import Leaflet, Section
+from boucle.before.plans.models import Leaflet
 from boucle.before.plans.zones import drawing
 from boucle.before.town.exposure import queries as exposure_queries
 from boucle.before.town.exposure.queries import describe_unmapped, list_disasters
 from boucle.before.town.models import Disaster, Refuge, Risk
 from boucle.before.town.records import numbers
+from boucle.before.town.risks.queries import group_risks, read_advice
 from boucle.commons.maps.queries.drawing import PlanMap
 from boucle.foundation.core.text import fold
 from boucle.foundation.documents.blocks import (
@@ -33,9 +33,7 @@ from boucle.foundation.documents.blocks import (
 )
 from boucle.foundation.territories.models import Territory
 
-OWN_ADVICE = re.compile(r"(?m)^\*\*([^*\n]+)\.\*\* (.+)$")  # "**Inondation.** Montez à l’étage. …"
 HEADING = re.compile(r"(?m)^## +(.+)$")
-PLAN_ADVICE = "Consignes à la population"  # the paragraph of a hazard's section that is addressed to residents
 WAVE = "q5-22 10 0t10 0 10 0 10 0 10 0 10 0 10 0 10 0"
 SIREN = (
     '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 280 30" fill="none" stroke="#b3261e" stroke-width="2.5">'
@@ -57,12 +55,8 @@ class LeafletContent:
 
 
 def build_content(saved: Leaflet) -> LeafletContent:
-    """The town's own advice on a risk replaces the general one: first the leaflet's, then its plan's."""
     town = saved.town
-    groups = hazards.group_risks(queries.select_shown(Risk, saved))
-    planned = {} if saved.is_limited else _map_planned_advice(town)
-    own = {risks[0].label: planned.get(risks[0].hazard, "") for risks in groups} | dict(OWN_ADVICE.findall(saved.text))
-    panels = [_build_panel(risks, own) for risks in groups]
+    panels = list(map(_build_panel, group_risks(queries.select_shown(Risk, saved))))
     shelters = list(queries.select_shown(Refuge, saved))
     zones = exposure_queries.list_zones(town, is_staff=False)
     drawn = drawing.build_map(town, zones, shelters)
@@ -71,7 +65,7 @@ def build_content(saved: Leaflet) -> LeafletContent:
         panels=panels,
         signal=_build_signal(town),
         shelters=shelters,
-        texts=list(_iter_texts(saved.text, {panel.title for panel in panels})),
+        texts=list(_iter_texts(saved.text)),
         numbers=numbers.list_public_numbers(town),
         disasters=_summarise_disasters(list_disasters(town)),
         map=drawn if drawn and (zones or drawn.has_streets) else None,  # not a blank box
@@ -79,20 +73,7 @@ def build_content(saved: Leaflet) -> LeafletContent:
     )
 
 
-def _map_planned_advice(town: Territory) -> dict[str, str]:
-    """Map each hazard to the instructions to residents that the town rewrote in its plan, and approved."""
-    model = model_text.fill(model_text.load("hazards"), model_text.load_country(town)["terms"])
-    sections = Section.objects.filter(plan__territory=town, hazard__in=model, contribution__state__in=ACTIVE_STATES)
-    found = {}
-    for section in sections.select_related("contribution").order_by("-pk"):
-        advice = dict(OWN_ADVICE.findall(section.contribution.text)).get(PLAN_ADVICE, "").strip()
-        if advice and section.is_approved and advice != model[section.hazard].get("advice"):
-            found[section.hazard] = advice
-    return found
-
-
-def _iter_texts(text: str, panel_titles: set[str]) -> Iterator[Part]:
-    text = OWN_ADVICE.sub(lambda it: "" if it[1] in panel_titles else it[0], text)
+def _iter_texts(text: str) -> Iterator[Part]:
     pieces = ["", *HEADING.split(blanks.strip_blanks(text))]
     for title, body in zip(pieces[::2], pieces[1::2], strict=True):
         if body.strip():
@@ -114,15 +95,13 @@ def _summarise_disasters(newest_first: Sequence[Disaster]) -> list[tuple[str, st
     return rows
 
 
-def _build_panel(risks: Sequence[Risk], own: dict[str, str]) -> Card:
+def _build_panel(risks: Sequence[Risk]) -> Card:
     first = risks[0]
-    advice = hazards.get_advice(first.hazard)
+    advice = read_advice(risks)
     others = {each.label.partition(" (")[0]: None for each in risks if each.label != first.label}
-    own_text = blanks.strip_blanks(own.get(first.label, ""))
-    steps = re.split(r"(?<=\w\w[.!]) (?=[A-ZÀ-Ý])", own_text) if own_text else advice.steps
     consequence = first.consequence or model_text.load("hazards").get(first.hazard, {}).get("consequence", "")
     detail = " ".join(filter(None, [consequence, " · ".join(others)]))
-    return Card(capfirst(first.label), detail, "", [Markdown(str(step)) for step in steps], advice.icon)
+    return Card(capfirst(first.label), detail, "", [Markdown(str(step)) for step in advice.steps], advice.icon)
 
 
 def _build_signal(town: Territory) -> Part:

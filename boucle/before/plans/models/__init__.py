@@ -8,7 +8,7 @@ from boucle.before.plans.models.interview import Interview
 from boucle.before.plans.models.leaflet import Leaflet
 from boucle.before.plans.models.note import Note
 from boucle.before.plans.models.placement import Placement
-from boucle.before.plans.models.plan import AdoptedCopy, Milestone, Plan, Regime, Reminder
+from boucle.before.plans.models.plan import AdoptedCopy, MayorApproval, Milestone, Plan, Regime, Reminder
 from boucle.before.plans.models.recipient import Recipient
 from boucle.before.plans.models.scenario import Activation, Debrief, Inject, Played, Scenario
 from boucle.before.plans.models.section import Measure, Point, Section, StaffText
@@ -25,6 +25,7 @@ __all__ = [
     "Inject",
     "Interview",
     "Leaflet",
+    "MayorApproval",
     "Measure",
     "Message",
     "Milestone",

@@ -38,6 +38,7 @@ class Message(SectionEntry):
     hazard = models.CharField(max_length=10, choices=Hazard.choices, blank=True)
     language = models.CharField(max_length=5, default="fr")
     text = models.TextField(max_length=2000)
+    needs_review = models.BooleanField(default=False, db_default=False)  # its risk's instructions have changed since
 
     class Meta(SectionEntry.Meta):
         constraints = [

@@ -33,6 +33,7 @@ class Note(models.Model):
     task = models.JSONField(null=True, blank=True)
     # Set if it proposes a contact or a place: {"id": the record that it changes, or None for a new one}.
     record = models.JSONField(null=True, blank=True)
+    is_private = models.BooleanField(default=False, db_default=False)  # a remark among the crisis staff
     former_task = models.JSONField(null=True, blank=True)  # dated copy of the task that it changes
     measure = models.ForeignKey(Measure, models.SET_NULL, null=True, blank=True, related_name="+")
     speaker = models.CharField(max_length=8, choices=Speaker.choices, default=Speaker.RESIDENT)
@@ -85,8 +86,8 @@ class Note(models.Model):
 
     @property
     def is_internal(self) -> bool:
-        """Whether it concerns a task or a record. It may then quote private lists, so it is never published."""
-        return self.task is not None or self.record is not None
+        """Whether it is never published: a remark among staff, or a task or a record, which may quote private lists."""
+        return self.is_private or self.task is not None or self.record is not None
 
     @property
     def type_label(self) -> str:
@@ -108,6 +109,8 @@ class Note(models.Model):
 
     @property
     def source_label(self) -> str:
+        if self.is_private:
+            return str(_("Crisis team only"))
         return str(registry.get_kind(self.source.kind).label if self.source else self.get_speaker_display())
 
     @property

@@ -109,9 +109,22 @@ class AdoptedCopy(models.Model):
 
     milestone = models.OneToOneField(Milestone, models.CASCADE, related_name="copy")
     content = models.BinaryField()
+    pooled_digest = models.CharField(max_length=32, blank=True, db_default="")  # of a group's tables of its communes
 
     class Meta:
         ordering = ["id"]
+
+
+class MayorApproval(models.Model):
+    """The order by which a commune's mayor adopted its group's plan."""
+
+    plan = models.ForeignKey(Plan, models.CASCADE, related_name="mayor_approvals")
+    commune = models.ForeignKey(Territory, models.CASCADE, related_name="+")
+    on = models.DateField()
+
+    class Meta:
+        ordering = ["id"]
+        constraints = [models.UniqueConstraint(fields=["plan", "commune"], name="mayor_approval_once")]
 
 
 class Reminder(models.Model):

@@ -86,6 +86,18 @@ def submit_note(
 
 
 @transaction.atomic
+def comment_section(*, section: Section, user: User, text: str, form_key: UUID | None = None) -> Note:
+    """Add a remark that only the crisis staff ever read, even if the plan is published later."""
+    rules.check_staff(section.plan, user)
+    content = _build_first_content(section, None, NoteType.REMARK, text, {"speaker": Speaker.OTHER})
+
+    def hide(contribution: Contribution) -> None:
+        Note.objects.filter(pk=contribution.pk).update(is_private=True)
+
+    return _create_proposal(section, user, None, content, Origin.STAFF, form_key, hide)
+
+
+@transaction.atomic
 def propose_change(
     *,
     section: Section,
@@ -139,7 +151,7 @@ def propose_to_staff(
 def _create_proposal(
     section: Section,
     user: User,
-    source: Contribution,
+    source: Contribution | None,
     content: dict[str, Any],
     origin: Origin,
     form_key: UUID | None,
@@ -153,7 +165,8 @@ def _create_proposal(
         if origin == Origin.STAFF:
             record.clear_assignment(result.contribution)
             result.contribution.save()
-        lifecycle_actions.create_link(source=result.contribution, target=source, type=LinkType.LEARNT_FROM, by=by)
+        if source is not None:
+            lifecycle_actions.create_link(source=result.contribution, target=source, type=LinkType.LEARNT_FROM, by=by)
         if on_created is not None:
             on_created(result.contribution)
     return queries.list_notes().get(pk=result.contribution.pk)

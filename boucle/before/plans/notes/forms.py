@@ -110,6 +110,11 @@ class ProposalForm(forms.Form):
             self.fields["reason"].help_text = _("One sentence, published with the change. Do not name anyone.")
 
 
+class CommentForm(forms.Form):
+    form_key = FormKeyField()
+    text = TextField(label=gettext_lazy("Your comment"), max_length=4000, widget=forms.Textarea(attrs={"rows": 5}))
+
+
 class AnswerForm(forms.Form):
     note_seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
     fate = forms.ChoiceField(

@@ -7,6 +7,7 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, rules
+from boucle.before.plans.entries import pooled
 from boucle.before.plans.enums import ADOPTIONS, MilestoneType
 from boucle.before.plans.models import AdoptedCopy, Milestone, Plan
 from boucle.before.plans.printing import content, documents
@@ -46,7 +47,8 @@ def freeze_copy(milestone: Milestone) -> None:
     if milestone.type in ADOPTIONS and is_new and not AdoptedCopy.objects.filter(milestone=milestone).exists():
         # A long plan takes seconds to print, so it is done outside a transaction, which would block SQLite's writers.
         copy = _render_copy(milestone)
-        AdoptedCopy.objects.get_or_create(milestone=milestone, defaults={"content": copy})
+        fields = {"content": copy, "pooled_digest": pooled.compute_digest(milestone.plan)}
+        AdoptedCopy.objects.get_or_create(milestone=milestone, defaults=fields)
 
 
 def _render_copy(milestone: Milestone) -> bytes:

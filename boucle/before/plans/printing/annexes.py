@@ -1,36 +1,37 @@
-"""The pages of a printed plan that nobody writes: charts, map, table of updates and blank forms."""
+"""The pages of a printed plan that nobody writes: where to go, charts, map and leaflet."""
 
-from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
-from datetime import date
 
-from django.utils import timezone
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from boucle.before.plans.leaflet.document import build_document as build_leaflet
+from boucle.before.plans.leaflet.queries import get_leaflet
 from boucle.before.plans.models import Card, Measure
 from boucle.before.plans.printing import calls, parts
 from boucle.before.plans.printing.content import PlanContent
-from boucle.before.plans.sections.changes import get_adoption_time, list_adoptions, list_changes
 from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Discipline
-from boucle.before.town.exposure import census
 from boucle.before.town.exposure import queries as exposure_queries
-from boucle.before.town.models import HazardZone
 from boucle.before.town.records import numbers
 from boucle.commons.maps.queries.drawing import PlanMap
-from boucle.foundation.core import formatting
 from boucle.foundation.core.text import fold
 from boucle.foundation.documents.blocks import Boxes, Drawing, Paragraph, Part, Person, Table
+from boucle.foundation.territories.enums import Level
 
+Box = tuple[str, str]
 MAX_CHARTED = 12
-MAX_UPDATES, BLANK_UPDATES, BLANK_ROWS = 20, 3, 20
+LEAFLET_REGIMES = ("pcs", "pgui")
 
 
 def list_meeting_parts(whole_plan: PlanContent) -> Iterator[Part]:
-    if posts := [(capfirst(each.get_variety_display()), each.name_and_address) for each in whole_plan.command_posts]:
+    posts = []
+    for post in whole_plan.command_posts:
+        lines = [post.name_and_address, whole_plan.sheets.describe_exposure(post)]
+        posts.append((capfirst(post.get_variety_display()), "\n".join(filter(None, lines))))
+    if posts:
         yield Part(_("Where to go"), blocks=[Boxes([posts])])
 
 
@@ -44,14 +45,24 @@ def list_number_parts(whole_plan: PlanContent) -> Iterator[Part]:
 
 def list_chart_parts(whole_plan: PlanContent) -> Iterator[Part]:
     if chain := parts.build_call_chain_block(whole_plan.chain).chain:
-        first, *others = map(_build_box, chain[:MAX_CHARTED])
+        boxes = list(map(_build_box, chain[:MAX_CHARTED]))
+        first, others = _split_first_warned(whole_plan, boxes)
         others += [("…", _("Others: see the directory"))] * (len(chain) > MAX_CHARTED)
-        source = (_("An alert comes in"), _("Authorities, emergency services or a witness"))
+        source = (_("An alert comes in"), _("112, the authorities or a witness"))
         last = _("The mayors") if whole_plan.is_pics else _("Residents and sensitive sites")
-        rows = [[source], [first], others, [(last, _("Alerted by the crisis team"))]]
+        rows = [[source], *first, others, [(last, _("Alerted by the crisis team"))]]
         yield Part(_("Alert chart"), blocks=[Boxes([row for row in rows if row])])
     if len(whole_plan.roles) > 1:
         yield Part(_("Organisation chart"), blocks=[_build_organisation(whole_plan)])
+
+
+def _split_first_warned(whole_plan: PlanContent, boxes: list[Box]) -> tuple[list[list[Box]], list[Box]]:
+    """Return the rows of those who get the alert, then those whom the last of them calls, as the model's text says."""
+    model = calls.load_model(whole_plan)
+    caller = fold(model["roles"][model.get("caller", "director")]["name"])
+    rank = next((at for at, (title, _text) in enumerate(boxes) if caller in fold(title)), 0)
+    leading = dict.fromkeys([boxes[0], boxes[rank]])
+    return [[each] for each in leading], [each for each in boxes if each not in leading]
 
 
 def _build_box(person: Person) -> tuple[str, str]:
@@ -94,21 +105,8 @@ def list_map_parts(whole_plan: PlanContent) -> Iterator[Part]:
     zones = drawing.list_zones(whole_plan.plan, is_staff=whole_plan.is_staff)
     if drawn := drawing.build_map(whole_plan.plan.territory, zones, whole_plan.mapped_entries):
         part = build_map_part(drawn)
-        yield replace(part, blocks=(*part.blocks, *_iter_exposure(whole_plan, zones)))
-
-
-def _iter_exposure(whole_plan: PlanContent, zones: Sequence[HazardZone]) -> Iterator[Table | Paragraph]:
-    """Say what is not mapped and, for the staff, who is in each zone. The register is only counted."""
-    town = whole_plan.plan.territory
-    if warning := exposure_queries.describe_unmapped(town, zones):
-        yield Paragraph(warning)
-    for each in census.list_exposures(town, zones) if whole_plan.is_staff else ():
-        rows = [
-            (capfirst(each.describe_addresses()), ", ".join(each.list_streets())),
-            (capfirst(each.describe_places()), ", ".join(map(str, each.places))),
-            (capfirst(each.describe_residents()), ""),
-        ]
-        yield Table(each.zone.name, (_("Exposed"), _("Details")), rows, widths=(1, 2))
+        warning = exposure_queries.describe_unmapped(whole_plan.plan.territory, zones)
+        yield replace(part, blocks=(*part.blocks, *([Paragraph(warning)] if warning else ())))
 
 
 def build_map_part(drawn: PlanMap) -> Part:
@@ -118,32 +116,16 @@ def build_map_part(drawn: PlanMap) -> Part:
     return Part(_("Map and hazard zones"), blocks=(image, legend) if rows else (image,))
 
 
-def list_form_parts(whole_plan: PlanContent) -> Iterator[Part]:
-    yield Part(_("Table of updates"), blocks=[_build_updates(whole_plan)])
-    household = (_("Surname and first name"), _("Number of people"), _("Address and phone"), _("Special needs"))
-    forms = {
-        _("Blank log"): (_("Day and time"), _("From, to"), _("Event, message or decision, and its follow-up")),
-        _("Blank shelter register"): (*household, _("Time of arrival"), _("Time of departure")),
-    }
-    for (title, head), widths in zip(forms.items(), ((1, 1, 4), (5, 2, 5, 4, 2, 2)), strict=True):
-        yield Part(
-            title,
-            blocks=[Table("", head, [["\u00a0\n\u00a0"] * len(head)] * BLANK_ROWS, widths=widths)],
-            begins_page=True,
-        )
-
-
-def _build_updates(whole_plan: PlanContent) -> Table:
-    titles = {each.section.pk: f"{each.number} {each.section.contribution.title}" for each in whole_plan.sections}
-    changes: defaultdict[date, list[str]] = defaultdict(list)
+def list_leaflet_parts(whole_plan: PlanContent) -> Iterator[Part]:
+    """Yield the commune's leaflet, which French law attaches to its plan. The public gets it once it is published."""
     plan = whole_plan.plan
-    adoptions = list(list_adoptions(plan))
-    for milestone in adoptions:
-        changes[milestone.on].append(capfirst(milestone.get_type_display()))
-    since = get_adoption_time(plan, adoptions[-1]) if adoptions else plan.created_at
-    for change in reversed(list_changes(plan, since)):
-        if change.section_id in titles:
-            changes[timezone.localdate(change.at)].append(titles[change.section_id])
-    days = sorted(changes)[-MAX_UPDATES:]
-    rows = [(formatting.format_date(day), " · ".join(dict.fromkeys(changes[day]))) for day in days]
-    return Table("", (_("Day"), _("What changed")), rows + [("\u00a0", "")] * BLANK_UPDATES)
+    if plan.territory.level != Level.COMMUNE or not plan.regimes.filter(code__in=LEAFLET_REGIMES).exists():
+        return
+    saved = get_leaflet(plan.territory)
+    title = _("Leaflet for residents")
+    if not (saved.is_public or whole_plan.is_staff):
+        yield Part(title, blocks=[Paragraph(_("It is not published yet."))])
+        return
+    leaflet = build_leaflet(saved)
+    yield Part(f"{title} ({leaflet.header})", facts="" if saved.is_public else _("Not published"), begins_page=True)
+    yield from (replace(each, depth=2, begins_page=False) for each in leaflet.parts)

@@ -9,6 +9,7 @@ from functools import cached_property
 
 from django.utils import timezone
 
+from boucle.before.plans.activation.recipients import list_mayors
 from boucle.before.plans.copying.engine import CONTACT
 from boucle.before.plans.entries import pooled, types
 from boucle.before.plans.entries import queries as entries_queries
@@ -18,6 +19,8 @@ from boucle.before.plans.models import Card, Measure, Plan, Section, StaffText
 from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.plans.sections import engine as sections_engine
 from boucle.before.plans.sections.command_posts import list_command_posts
+from boucle.before.plans.sheets import parts as sheets_parts
+from boucle.before.plans.sheets.queries import Sheet, Sheets
 from boucle.before.town.enums import StakeType
 from boucle.before.town.models import Entry, Role, Site
 from boucle.before.town.records import numbers
@@ -25,6 +28,8 @@ from boucle.foundation.core import phones
 from boucle.foundation.core.text import fold
 from boucle.foundation.documents.blocks import Table
 from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.queries import select_granting_ids
 
 ONE_NUMBER = re.compile(r"\+?[\d.]+")
 
@@ -56,6 +61,7 @@ class PlanContent:
     is_staff: bool
     sections: Sequence[NumberedSection]
     is_partner: bool = False
+    has_contacts: bool = True
 
     @property
     def is_private(self) -> bool:
@@ -70,12 +76,39 @@ class PlanContent:
 
     @property
     def contacts(self) -> list[Contact]:
-        return [contact for numbered in self.sections for contact in numbered.contacts]
+        listed = [contact for numbered in self.sections for contact in numbered.contacts]
+        return [*listed, *(each.contact for each in self.mayors if each.contact)]
 
     @cached_property
     def is_pics(self) -> bool:
         """A group may also hold a plan that was written as a commune's."""
         return model_text.writes_pics(self.plan.territory) and self.plan.regimes.filter(code=pooled.REGIME).exists()
+
+    @cached_property
+    def sheets(self) -> Sheets:
+        return Sheets(self.plan, is_staff=self.is_staff)
+
+    @cached_property
+    def section_sheets(self) -> dict[int, Sheet]:
+        """The sheets that its sections show, by section id."""
+        found = sheets_parts.map_sections(self.sheets)
+        return {each.section.pk: found[each.section.pk] for each in self.sections if each.section.pk in found}
+
+    @cached_property
+    def deputies(self) -> dict[str, str]:
+        """The role in which each deputy stands in, by the deputy's function."""
+        roles = {fold(each): each for each in self.roles}
+        posts = {row.entry.pk: fold(str(row.entry)) for row in self.people}
+        held = ((str(row.entry), posts.get(getattr(row.entry, "stands_in_for_id", 0) or 0, "")) for row in self.people)
+        return {name: roles[post] for name, post in held if post in roles and fold(name) not in roles}
+
+    @cached_property
+    def mayors(self) -> list[Role]:
+        """The mayors whose communes let their group read names."""
+        if not (self.is_staff and self.is_pics and self.has_contacts):
+            return []
+        naming = set(select_granting_ids([self.plan.territory_id], GroupAccess.NAMES))
+        return [each for each in list_mayors(self.plan) if each.town_id in naming]
 
     @cached_property
     def roles(self) -> list[str]:
@@ -215,7 +248,7 @@ def _deduplicate_roles(names: Iterable[str]) -> list[str]:
 
 
 def strip_personal_data(whole_plan: PlanContent) -> PlanContent:
-    return replace(whole_plan, sections=[_strip_section_contacts(numbered) for numbered in whole_plan.sections])
+    return replace(whole_plan, sections=list(map(_strip_section_contacts, whole_plan.sections)), has_contacts=False)
 
 
 def _strip_section_contacts(numbered: NumberedSection) -> NumberedSection:

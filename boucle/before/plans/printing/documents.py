@@ -13,25 +13,30 @@ from django.utils.translation import pgettext
 
 from boucle.before.plans import queries
 from boucle.before.plans.activation.board import ActivationStats
+from boucle.before.plans.adoption import approvals
+from boucle.before.plans.entries import pooled
 from boucle.before.plans.law import coverage
 from boucle.before.plans.models import Activation, Card, Milestone, Plan
-from boucle.before.plans.printing import annexes, calls, pack_pages
+from boucle.before.plans.printing import annexes, blank_forms, calls, groups, pack_pages
 from boucle.before.plans.printing import parts as printing_parts
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.printing.packs import RolePack
 from boucle.before.plans.sections import changes, summary
+from boucle.before.plans.sheets import parts as sheets_parts
+from boucle.before.plans.sheets import shedding
 from boucle.before.town.enums import Content
 from boucle.before.town.records import numbers
 from boucle.foundation.core import formatting
 from boucle.foundation.documents import blocks
 from boucle.foundation.documents.blocks import Document, Lines, Markdown, Part, Table
+from boucle.foundation.situations.enums import Hazard
 
 EMPTY_ROWS = 5
 
 
-def build_plan_document(whole_plan: PlanContent, *, has_forms: bool = True) -> Document:
+def build_plan_document(whole_plan: PlanContent, *, has_forms: bool = True, has_leaflet: bool = True) -> Document:
     introduction = Part(_("Purpose"), blocks=(blocks.Prose(Markdown(whole_plan.plan.introduction)),))
-    sections = [printing_parts.build_section_part(numbered) for numbered in whole_plan.sections]
+    sections = [part for each in whole_plan.sections for part in printing_parts.list_whole_parts(whole_plan, each)]
     if whole_plan.revised_at is None:  # the cover and every footer already say that the whole plan is a draft
         sections = [replace(part, is_draft=False) for part in sections]
     parts = (
@@ -39,13 +44,23 @@ def build_plan_document(whole_plan: PlanContent, *, has_forms: bool = True) -> D
         *annexes.list_meeting_parts(whole_plan),
         *annexes.list_chart_parts(whole_plan),
         *annexes.list_number_parts(whole_plan),
+        *groups.list_mayor_parts(whole_plan),
         *sections,
+        *sheets_parts.iter_annex(whole_plan.sheets, list(whole_plan.section_sheets.values())),
+        *_list_shedding_parts(whole_plan),
         *annexes.list_map_parts(whole_plan),
         *printing_parts.list_coverage_parts(coverage.list_coverage(whole_plan.plan)),
-        *(annexes.list_form_parts(whole_plan) if has_forms and whole_plan.is_staff else ()),
+        *groups.list_approval_parts(whole_plan),
+        *(blank_forms.list_parts(whole_plan) if has_forms and whole_plan.is_staff else ()),
+        *(annexes.list_leaflet_parts(whole_plan) if has_leaflet else ()),
     )
     lede = " · ".join(_list_town_facts(whole_plan))
     return Document(layout="plan", title=whole_plan.plan.name, parts=parts, lede=lede, **_get_plan_metadata(whole_plan))
+
+
+def _list_shedding_parts(whole_plan: PlanContent) -> list[Part]:
+    is_planned = any(each.hazard == Hazard.SHEDDING for each in whole_plan.section_sheets.values())
+    return [shedding.build_part(whole_plan.sheets)] if is_planned and whole_plan.is_staff else []
 
 
 def _list_town_facts(whole_plan: PlanContent) -> Iterator[str]:
@@ -81,20 +96,22 @@ def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]
 
 
 def _describe_adoption(plan: Plan, adoption: Milestone) -> str:
-    state = summary.format_adoption(adoption)
+    state = ", ".join(filter(None, [summary.format_adoption(adoption), approvals.summarize(plan)]))
     is_changed = changes.count_changes(plan, changes.get_adoption_time(plan, adoption))
+    is_changed = is_changed or pooled.has_changed_since(adoption)
     return _("%(adoption)s, updated since") % {"adoption": state} if is_changed else state
 
 
 def build_section_document(whole_plan: PlanContent, numbered: NumberedSection) -> Document:
-    part = printing_parts.build_section_part(numbered)
+    part, *sheet = printing_parts.list_whole_parts(whole_plan, numbered)
     if printing_parts.is_order(numbered) and not (numbered.staff_text or numbered.entry_list):
         town = whole_plan.plan.territory  # the order is signed and published, so it bears none of the plan's marks
         return Document(title=town.name, logo=town.logo, parts=(Part("", blocks=part.blocks, is_form=True),))
     url = queries.build_section_url(numbered.section.contribution.reference)
+    eve = _list_shedding_parts(whole_plan) if numbered.section.hazard == Hazard.SHEDDING else []
     return Document(
         title=f"{part.number} {part.title}",
-        parts=(Part("", marks=part.marks, facts=part.facts, blocks=part.blocks, is_draft=part.is_draft),),
+        parts=(Part("", marks=part.marks, facts=part.facts, blocks=part.blocks, is_draft=part.is_draft), *sheet, *eve),
         **_get_plan_metadata(whole_plan, url),
     )
 
@@ -108,6 +125,7 @@ def build_card_document(whole_plan: PlanContent, numbered: NumberedSection, card
 def build_pack_document(whole_plan: PlanContent, pack: RolePack) -> Document:
     return Document(
         title=pack.role,
+        lede=_("You take this role if its holder cannot: %(role)s.") % {"role": pack.replaced} if pack.replaced else "",
         layout="brief",
         parts=tuple(pack_pages.list_parts(whole_plan, pack)),
         **_get_plan_metadata(whole_plan),

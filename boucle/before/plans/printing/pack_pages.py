@@ -1,7 +1,8 @@
 """The pages of a role's pack: where to go, what to do and whom to call, each said once."""
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
@@ -9,28 +10,47 @@ from django.utils.translation import pgettext
 from boucle.before.plans.cards import engine as cards_engine
 from boucle.before.plans.printing import annexes, parts
 from boucle.before.plans.printing.content import PlanContent
-from boucle.before.plans.printing.packs import RolePack
+from boucle.before.plans.printing.packs import PackTask, RolePack
+from boucle.before.plans.sheets import blocks as sheets_blocks
 from boucle.foundation.documents.blocks import Block, Card, Markdown, Part, Prose, Table
+
+FIRST_HOUR = 60  # minutes
 
 
 def list_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
     yield from annexes.list_meeting_parts(whole_plan)
     yield Part("", blocks=list(_iter_cards(pack)))
     yield Part(_("Whom to call"), facts=_("In danger? Call 112."), blocks=[_build_calls(whole_plan, pack)])
-    if pack.tasks:
-        yield Part(_("Tasks"), blocks=[_build_tasks(pack)])
+    first = [each for each in pack.tasks if each.measure.minutes is not None and each.measure.minutes <= FIRST_HOUR]
+    if first:
+        yield Part(_("Your first hour, by risk"), blocks=[_build_tasks(first)])
+    if later := [each for each in pack.tasks if each not in first]:
+        yield Part(_("Later tasks") if first else _("Tasks"), blocks=[_build_tasks(later)])
     if whole_plan.is_staff:
         yield from parts.list_site_parts(pack.sites)
     if pack.messages:
         yield Part(_("Message templates"), blocks=list(parts.list_message_blocks(pack.messages)))
     if pack.lists:
         yield Part(_("Available resources"), blocks=list(parts.list_all_entry_blocks(pack.lists)))
+    yield from _iter_ground(whole_plan)
 
 
-def _build_tasks(pack: RolePack) -> Table:
+def _iter_ground(whole_plan: PlanContent) -> Iterator[Part]:
+    """Yield the thresholds, the sectors and the map, so that a pack is enough for the first decisions."""
+    sheets = whole_plan.sheets
+    watched = (each for each in sheets.all if sheets.is_staff and each.read("thresholds"))
+    if rows := [(each.title, "\n".join(risk.thresholds for risk in each.read("thresholds"))) for each in watched]:
+        yield Part(_("Thresholds, and what each calls for"), blocks=[Table("", ("", ""), rows, widths=(1, 3))])
+    for table in sheets_blocks.iter_sectors(sheets, sheets.sectors):
+        yield Part(table.caption, blocks=[replace(table, caption="")])
+    if drawn := list(sheets_blocks.iter_map(sheets, sheets.exposures)):
+        yield Part(_("Map and hazard zones"), blocks=drawn, is_unbroken=True)
+
+
+def _build_tasks(tasks: Sequence[PackTask]) -> Table:
     rows = [
         (str(task.numbered.section), parts.format_measure(task.measure), parts.format_timing(task.measure))
-        for task in pack.tasks
+        for task in tasks
     ]
     return Table("", (_("Section"), _("Task"), _("When")), rows, is_ticked=True, widths=(5, 12, 5))
 

@@ -1,8 +1,8 @@
-"""Gather a role's pack: about two pages of its tasks, action cards, messages, contacts and resources."""
+"""Gather a role's pack: its tasks, action cards, messages, contacts and resources."""
 
 import re
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.models import Card, Measure
@@ -35,6 +35,7 @@ class RolePack:
     people: Sequence[entries_queries.EntryRow]  # the people named in the role's instructions, then the role's holders
     chain: Sequence[entries_queries.CallChainLink]  # the plan's call chain, in case nobody answers
     lists: Sequence[NumberedSection]  # means, refuges and volunteers that it uses
+    replaced: str = ""  # in a deputy's pack, the role that they take
 
     @property
     def contacts(self) -> list[Contact]:
@@ -46,7 +47,10 @@ class RolePack:
 
 
 def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
-    """Build the printable pack of a role name or discipline code (`d4`). Returns None if the plan has no such role."""
+    """Build the printable pack of a role, a deputy or a discipline (`d4`). Return None if the plan has no such one."""
+    if replaced := whole_plan.deputies.get(role):
+        pack = build_pack(whole_plan, replaced)
+        return pack and replace(pack, role=role, replaced=replaced)
     wanted = fold(role.strip())
     name = next((each for each in whole_plan.roles if fold(each) == wanted), "")
     discipline = wanted if wanted in Discipline.values else ""

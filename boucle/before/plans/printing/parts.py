@@ -15,7 +15,8 @@ from boucle.before.plans.law.charts import format_duty_status
 from boucle.before.plans.law.checklists import localize
 from boucle.before.plans.law.coverage import ChecklistCoverage
 from boucle.before.plans.models import Card, Measure, Message
-from boucle.before.plans.printing.content import NumberedSection
+from boucle.before.plans.printing.content import NumberedSection, PlanContent
+from boucle.before.plans.sheets import parts as sheets_parts
 from boucle.before.plans.templatetags.plans_active import after_start
 from boucle.before.town.models import Entry, Risk, Role
 from boucle.before.town.records.queries import format_value
@@ -28,6 +29,15 @@ ORDER_TITLE = re.compile(r"(?i)\b(arrêté|ordonnance)\b")
 
 def is_order(numbered: NumberedSection) -> bool:
     return bool(ORDER_TITLE.search(str(numbered.section)))
+
+
+def list_whole_parts(whole_plan: PlanContent, numbered: NumberedSection) -> list[Part]:
+    """Return a section, then the sheet of its risk if it has one. A risk that has a map starts a page."""
+    part = build_section_part(numbered)
+    if (sheet := whole_plan.section_sheets.get(numbered.section.pk)) is None:
+        return [part]
+    own = replace(sheets_parts.build_part(whole_plan.sheets, sheet, numbered.section), depth=numbered.depth + 1)
+    return [replace(part, begins_page=bool(sheet.exposures)), own] if own.blocks else [part]
 
 
 def build_section_part(numbered: NumberedSection) -> Part:
@@ -169,6 +179,8 @@ def _list_message_tags(message: Message) -> Iterator[str]:
     yield from (each for each in tags if each)
     if message.language[:2] != (get_language() or "fr")[:2]:
         yield message.language
+    if message.needs_review:
+        yield _("To review: the instructions have changed")
 
 
 def list_all_entry_blocks(sections: Iterable[NumberedSection]) -> Iterator[Block]:

@@ -34,7 +34,7 @@ from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
 
-MAX_ROLE_LENGTH = 60
+MAX_ROLE_LENGTH = 120
 
 CONTACTS_TTL = timedelta(days=7)  # short, because the device may be lost
 
@@ -245,7 +245,7 @@ def _render_offline_copy(request: HttpRequest, whole_plan: content.PlanContent, 
     now = clock.now()
     context = {
         "plan": whole_plan.plan,
-        "paper": documents.build_plan_document(whole_plan, has_forms=False),
+        "paper": documents.build_plan_document(whole_plan, has_forms=False, has_leaflet=False),
         "has_people": has_people,
         "now": now,
         "until": now + CONTACTS_TTL,

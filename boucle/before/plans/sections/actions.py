@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, rules
 from boucle.before.plans.entries import actions as entries_actions
+from boucle.before.plans.instructions import paragraph
 from boucle.before.plans.models import Measure, Plan, Point, Section, StaffText
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -107,6 +108,7 @@ def revise_section(
     A plan manager's revision is published at once. A section owner's revision awaits approval.
     """
     rules.check_write(section, user)
+    _refuse_other_instructions(section, content.get("text", ""))
     by = rules.build_principal(section, user)
     contribution = lifecycle_actions.revise(
         contribution=section.contribution, content=content, by=by, note=note, seen=seen
@@ -195,6 +197,14 @@ def move_section(
     Section.objects.bulk_update(siblings, ["parent", "position"])
     actions.invalidate_pages(section.plan)
     return section
+
+
+def _refuse_other_instructions(section: Section, text: str) -> None:
+    """Words that only the plan had would contradict those that residents read."""
+    if section.hazard and paragraph.find(text) not in ("", paragraph.find(section.contribution.text)):
+        raise NotAllowedError(
+            _("Write the instructions to residents in the risk itself, under “My commune”: every page then has them.")
+        )
 
 
 def _validate_parent(section: Section, parent: Section | None) -> None:

@@ -1,12 +1,18 @@
 """Where a plan's crisis team meets. These places are records of the town."""
 
+from collections.abc import Sequence
+
 from django.db.models import Exists, OuterRef
+from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Activation, Plan, Section
 from boucle.before.town.enums import MEETING_PLACES, StakeType
+from boucle.before.town.exposure import census
+from boucle.before.town.exposure.queries import select_zones
 from boucle.before.town.models import Site
 from boucle.before.town.records.queries import select_records
-from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.core.languages import site_gettext, site_language
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
@@ -27,6 +33,26 @@ def find_meeting_place(activation: Activation) -> str:
     if len(posts) != 1:
         return ""
     place = posts[0].name_and_address
+    with site_language():
+        warning = describe_exposed_post(activation.situation, places)
+    if warning:
+        place = f"{place} ({warning})"
     if activation.situation.territory.level == Level.COMMUNE:
         return place
     return site_gettext("%(place)s (mayors may stay in their commune)") % {"place": place}
+
+
+def describe_exposed_post(situation: Situation, places: Sequence[Site]) -> str:
+    """Say that the command post lies in a zone of the crisis's hazard, and where to fall back. Otherwise return ""."""
+    post = next((each for each in places if each.variety == StakeType.POST), None)
+    if post is None:
+        return ""
+    zones = select_zones(post.town, is_staff=True)
+    exposures = census.list_exposures(post.town, zones.filter(hazard=situation.hazard) if situation.hazard else zones)
+    if (zone := census.judge(post, exposures).zone) is None:
+        return ""
+    fallbacks = (each for each in places if each.variety == StakeType.FALLBACK)
+    fallback = next((each for each in fallbacks if census.judge(each, exposures).zone is None), None)
+    if fallback is None:
+        return _("in the zone “%(zone)s”; no fallback outside it is recorded") % {"zone": zone}
+    return _("in the zone “%(zone)s”; fallback: %(place)s") % {"zone": zone, "place": fallback.name_and_address}

@@ -12,12 +12,12 @@ from django.utils.translation import ngettext_lazy
 from boucle.before.plans import blanks
 from boucle.before.plans.entries import pooled, types
 from boucle.before.plans.enums import Mark
-from boucle.before.plans.hazards import get_advice
 from boucle.before.plans.models import Measure, Plan, Scenario, StaffText
 from boucle.before.plans.sections.tree import PlanTree, SectionNode
 from boucle.before.town.checks import queries as checks_queries
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Role
+from boucle.before.town.risks.advice import get_advice
 
 Tallies = defaultdict[int, Counter[str]]  # by section, then by key of `HOLDINGS` or `GAPS`
 

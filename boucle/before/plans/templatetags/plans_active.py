@@ -7,9 +7,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.before.plans.activation import board, rules
-from boucle.before.plans.hazards import ADVICE
 from boucle.before.plans.models import Activation
 from boucle.before.town.models import Role
+from boucle.before.town.risks.advice import ADVICE
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation

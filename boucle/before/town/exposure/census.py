@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable
 from functools import cached_property
+from typing import NamedTuple
 
 import shapely
 from django.utils.translation import gettext as _
@@ -86,6 +87,29 @@ class Exposure:
 
     def list_streets(self) -> list[str]:
         return [f"{name} ({count})" for name, count in self.streets.most_common()]
+
+
+class Verdict(NamedTuple):
+    """Whether some zones hold a place."""
+
+    zone: HazardZone | None  # the first that surely does
+    is_doubtful: bool  # none surely does, but the place has no known position
+
+    @property
+    def is_safe(self) -> bool:
+        return self.zone is None and not self.is_doubtful
+
+    @property
+    def warning(self) -> str:
+        if self.zone:
+            return _("In a hazard zone: %(name)s") % {"name": self.zone.name}
+        return _("Not on the map: check that it is out of danger") if self.is_doubtful else ""
+
+
+def judge(place: Site | Refuge, exposures: Iterable[Exposure]) -> Verdict:
+    verdicts = [(each.zone, each.area.contains(place.location)) for each in exposures]
+    zone = next((zone for zone, verdict in verdicts if verdict), None)
+    return Verdict(zone, zone is None and any(verdict is None for _zone, verdict in verdicts))
 
 
 def _add_doubts(found: str, count: int) -> str:

@@ -46,13 +46,23 @@ def merge_polygons(file: BinaryIO) -> dict[str, Any]:
     return format_zone(unite([each.shape for each in layers.iter_areas(file)]))
 
 
-def merge_if_plain(file: BinaryIO) -> dict[str, Any] | None:
-    """Return None if the file raises questions. Call it under `isolation`."""
+def merge_if_plain(file: BinaryIO, limit: bytes = b"") -> dict[str, Any] | None:
+    """Return None if the file raises questions. Call it under `isolation`. `limit` is as in `cut`."""
     try:
         features = list(layers.iter_areas(file))
     except projections.UnknownProjectionError:
         return None
-    return format_zone(unite([each.shape for each in features])) if _survey(features, ()).is_plain else None
+    if not _survey(features, ()).is_plain:
+        return None
+    merged = unite([each.shape for each in features])
+    inside = cut(merged, limit)
+    return format_zone(merged if inside.is_empty else inside)  # the form points out a zone that is elsewhere
+
+
+def cut(area: Any, limit: bytes) -> Any:
+    """Return the part of an area that lies within `limit`, which is WKB. Without one, return it whole."""
+    kept = shapely.from_wkb(limit) if limit else area
+    return area if area.is_empty or kept.covers(area) else unite([shapely.intersection(area, kept)])
 
 
 def survey_classes(file: BinaryIO, system: str = "", columns: Sequence[str] = ()) -> Survey:
@@ -107,12 +117,19 @@ def _classify(features: Sequence[layers.Feature], columns: Sequence[str]) -> dic
 
 
 def merge_classes(
-    file: BinaryIO, system: str, columns: Sequence[str], groups: Sequence[Sequence[str]], max_points: int
+    file: BinaryIO,
+    system: str,
+    columns: Sequence[str],
+    groups: Sequence[Sequence[str]],
+    max_points: int,
+    limit: bytes = b"",
 ) -> Iterator[dict[str, Any]]:
     """Yield a MultiPolygon for each group of classes. Call it under `isolation`."""
     classes = _classify(list(layers.iter_areas(file, system)), columns)
     for labels in groups:
-        yield format_zone(unite([shape for label in labels for shape in classes[label]]), max_points)
+        merged = unite([shape for label in labels for shape in classes[label]])
+        inside = cut(merged, limit)
+        yield format_zone(merged if inside.is_empty else inside, max_points)
 
 
 def unite(shapes: Sequence[Any]) -> Any:

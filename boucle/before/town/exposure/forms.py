@@ -12,7 +12,7 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from boucle.before.town.exposure import engine
+from boucle.before.town.exposure import engine, queries
 from boucle.commons.maps.queries import drawing
 from boucle.foundation.core import isolation, text, tiles
 from boucle.foundation.core.errors import TranslatableError
@@ -59,8 +59,9 @@ class ZoneForm(NamedZoneForm):
             return data
         if bool(file) == bool(drawn):
             raise forms.ValidationError(_("Either draw the zone on the map, or choose a file."))
+        limit = queries.draw_limit(self.territory)
         try:
-            geometry = isolation.FILES.run(engine.merge_if_plain, file) if file else engine.parse_zone(drawn.encode())
+            geometry = _merge_file(file, limit) if file else engine.parse_zone(drawn.encode())
         except TranslatableError as error:
             raise forms.ValidationError(_(error.message)) from error
         if geometry is None or self.errors:
@@ -68,6 +69,7 @@ class ZoneForm(NamedZoneForm):
             return data
         if _is_far(self.territory, outlines.compute_box(geometry)):
             raise forms.ValidationError(FAR)
+        _check_touches(geometry, limit, data["name"], self.territory)
         return {**data, "geometry": geometry}
 
 
@@ -147,20 +149,34 @@ class LayerForm(NamedZoneForm):
         if not groups:
             raise forms.ValidationError(_("Choose a hazard for at least one class."))
         zones = []
-        for (hazard, label), shape in zip(groups, self._merge(list(groups.values()), engine.MAX_POINTS), strict=True):
+        limit = queries.draw_limit(self.territory)
+        shapes = self._merge(list(groups.values()), engine.MAX_POINTS, limit)
+        for (hazard, label), shape in zip(groups, shapes, strict=True):
+            _check_touches(shape, limit, label or str(Hazard(hazard).label), self.territory)
             with site_language():
                 long_name = text.truncate(f"{data['name']} ({label or Hazard(hazard).label})", MAX_NAME_LENGTH)
             name = long_name if len(groups) > 1 else data["name"]
             zones.append({"name": name, "hazard": hazard, "geometry": shape, "is_public": data["is_public"]})
         return zones
 
-    def _merge(self, groups: Sequence[Sequence[str]], max_points: int) -> list[dict[str, Any]]:
-        options = (self.chosen_system, self.survey.columns, groups, max_points)
+    def _merge(self, groups: Sequence[Sequence[str]], max_points: int, limit: Any = None) -> list[dict[str, Any]]:
+        options = (self.chosen_system, self.survey.columns, groups, max_points, limit.wkb if limit else b"")
         try:
             with self.path.open("rb") as file:
                 return list(isolation.FILES.stream(engine.merge_classes, file, *options))
         except TranslatableError as error:
             raise forms.ValidationError(_(error.message)) from error
+
+
+def _merge_file(file: Any, limit: Any) -> dict[str, Any] | None:
+    return isolation.FILES.run(engine.merge_if_plain, file, limit.wkb if limit else b"")
+
+
+def _check_touches(geometry: dict[str, Any], limit: Any, name: str, territory: Territory) -> None:
+    """A zone in another commune would make this one's hazard count as mapped."""
+    if not queries.touches(geometry, limit):
+        error = _("“%(name)s” does not touch %(place)s, so it says nothing of who is exposed here.")
+        raise forms.ValidationError(error % {"name": name, "place": territory.name})
 
 
 def _is_far(territory: Territory, box: tiles.Box) -> bool:

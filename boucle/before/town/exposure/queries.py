@@ -1,9 +1,13 @@
 """List a territory's hazard zones and past disasters."""
 
 import hashlib
+import math
 from collections.abc import Sequence
 from pathlib import Path
+from typing import Any
 
+import shapely
+import shapely.affinity
 from django.conf import settings
 from django.db.models import Q, QuerySet
 from django.utils.translation import gettext as _
@@ -11,10 +15,13 @@ from django.utils.translation import gettext as _
 from boucle.before.town.models import Disaster, HazardZone, Risk
 from boucle.before.town.records.queries import select_records
 from boucle.foundation.situations.enums import Hazard
+from boucle.foundation.territories.addresses.coverage import METRES_PER_DEGREE
 from boucle.foundation.territories.enums import GroupAccess
-from boucle.foundation.territories.models import KnownRisk, Territory, Within
+from boucle.foundation.territories.models import KnownRisk, Outline, Territory, Within
 from boucle.foundation.territories.queries import select_granting_ids
 
+BORDER_MARGIN_METRES = 500  # borders are simplified, and a map should not stop at the last house
+RADII = 3
 # The others strike a whole commune alike.
 LOCAL_HAZARDS = (
     Hazard.FLOOD,
@@ -44,10 +51,29 @@ def describe_unmapped(town: Territory, zones: Sequence[HazardZone]) -> str:
     """Name the town's hazards that have no zone. Nobody may read a blank map as a safe one."""
     recorded = set(select_records(Risk, town).values_list("hazard", flat=True))
     official = set(KnownRisk.objects.filter(territory=town).values_list("hazard", flat=True))
+    limit = draw_limit(town) if zones else None
+    zones = [zone for zone in zones if touches(zone.geometry, limit)]
     unmapped = (recorded | official) - {zone.hazard for zone in zones}
     if names := ", ".join(str(hazard.label) for hazard in LOCAL_HAZARDS if hazard in unmapped):
         return _("Not mapped: %(hazards)s. Any address may be exposed.") % {"hazards": names}
     return "" if zones else _("No hazard zone is mapped. Any address may be exposed.")
+
+
+def draw_limit(town: Territory) -> Any:
+    """Return the area beyond which a zone is not the town's, or None if that is not known.
+
+    Without its border, it is a circle wide enough for a long and narrow commune.
+    """
+    if border := Outline.objects.filter(territory=town).values_list("geometry", flat=True).first():
+        return shapely.geometry.shape(border).buffer(BORDER_MARGIN_METRES / METRES_PER_DEGREE, quad_segs=2)
+    if town.lat is None or town.lon is None or not town.radius:
+        return None
+    circle = shapely.Point(town.lon, town.lat).buffer((RADII * town.radius + BORDER_MARGIN_METRES) / METRES_PER_DEGREE)
+    return shapely.affinity.scale(circle, xfact=1 / math.cos(math.radians(town.lat)))
+
+
+def touches(geometry: dict[str, Any], limit: Any) -> bool:
+    return limit is None or bool(limit.intersects(shapely.geometry.shape(geometry)))
 
 
 def get_file_folder() -> Path:

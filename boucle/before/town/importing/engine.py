@@ -8,6 +8,7 @@ from boucle.commons.imports import columns as vocabulary
 from boucle.commons.imports.columns import Matcher, find_headers
 from boucle.commons.opendata.engine import checks, column_content, synonyms
 from boucle.foundation.files.engine.headers import is_private_header, normalize_header
+from boucle.foundation.territories.engine import points
 
 SITE_HEADERS = "site|batiment"
 PEOPLE_WORDS = frozenset("effectif eleves residents enfants personnes occupants patients".split())
@@ -17,6 +18,10 @@ TYPE_HEADERS = "type|variete|categorie|nature|kind|famille|variety"
 PHONE_HEADERS = f"{vocabulary.PHONE}|numero"  # generic headers, which do not say whose number it is
 PHONE_WORDS = frozenset(vocabulary.PHONE_WORDS.split("|"))
 OTHER_PHONE_WORDS = frozenset("suppleant suppleante remplacant conjoint fax".split())
+IDENTIFIER_WORDS = frozenset(
+    "n no num numero code id identifiant ref reference finess siret siren bce tva inami".split()
+)
+CALLED_WORDS = frozenset("appel astreinte urgence garde contact domicile".split())
 DEPUTY_WORDS = frozenset("suppleant suppleante suppleants remplacant remplacante adjoint adjointe deputy".split())
 DEPUTY_FIELDS = {"deputy_name": "deputy_phone", "second_deputy_name": "second_deputy_phone"}
 FULL_PHONE_NUMBER = re.compile(r"(\+3[23]\s?|0)?[1-9]([\s./-]?\d){8}|0[1-9]([\s./-]?\d){7}")
@@ -127,6 +132,11 @@ ELECTED = vocabulary.Matcher(
 
 def guess_column_mapping(columns: Sequence[str], content: str, rows: column_content.Rows = ()) -> dict[str, str]:
     """Map each column, in file order, to a field or "". A few fields, such as phones, take several columns."""
+    found = _match_columns([each for each in columns if not vocabulary.is_former(each)], content, rows)
+    return {column: found.get(column, "") for column in columns}
+
+
+def _match_columns(columns: Sequence[str], content: str, rows: column_content.Rows) -> dict[str, str]:
     folded = {column: _list_words(column) for column in columns}
     fields_by_column = MATCHERS[content].match(columns)
     fields = set(fields_by_column.values())
@@ -155,7 +165,7 @@ def guess_column_mapping(columns: Sequence[str], content: str, rows: column_cont
         fields_by_column |= dict.fromkeys(_find_latest_quantity(columns), "quantity")
     if "quantity" in fields_by_column.values():
         fields_by_column |= dict.fromkeys(find_headers("unite", columns), "quantity")
-    return {column: fields_by_column.get(column, "") for column in columns}
+    return fields_by_column
 
 
 def _complete_as_listings(
@@ -167,19 +177,40 @@ def _complete_as_listings(
     """
     guessed = column_content.guess_mapping(columns, rows, synonyms.HEADERS if rows else POINT_TARGETS)
     guessed = {each: target for each, target in guessed.items() if not is_private_header(each)}
+    guessed = {each: target for each, target in guessed.items() if target != "public_phone" or _names_phone(each)}
     axes = [each for each in guessed if guessed[each] in ("lat", "lon")]
     position = axes if len(axes) == 2 else [each for each in guessed if guessed[each] == "point"]
     guessed = {each: target for each, target in guessed.items() if each in position or target not in POINT_TARGETS}
     fields = {each: field for each, field in own.items() if field != "point" or not position}
     if "name" not in fields.values():  # “Lieu” is the name when another column gives the address
         fields = {each: field for each, field in fields.items() if guessed.get(each) != "title"}
-    if "address" in guessed.values():  # a “location” may hold coordinates
+    if "address" in guessed.values():  # a “location” may hold an identifier
         fields = {each: name for each, name in fields.items() if name not in ADDRESS_FIELDS or not is_code(each, rows)}
+    located = [each for each, name in fields.items() if name in ADDRESS_FIELDS and _holds_points(each, rows)]
+    fields |= dict.fromkeys(located, "" if position and located != position else "point")
+    if located:
+        others = [each for each in columns if each not in fields]
+        fields |= {each: name for each, name in MATCHERS[content].match(others).items() if name in ADDRESS_FIELDS}
     missing = HEADERS[content].keys() - fields.values()
     for column, target in guessed.items():
         for field in missing.intersection(LISTING_FIELDS.get(target, ())):
             fields.setdefault(column, field)
     return fields
+
+
+def _holds_points(column: str, rows: column_content.Rows) -> bool:
+    cells = [row[column] for row in rows if row.get(column)]
+    return bool(cells) and all(map(points.parse_point, cells))
+
+
+def _names_phone(column: str) -> bool:
+    return bool(_list_words(column) & PHONE_WORDS or find_headers(PHONE_HEADERS, [column]))
+
+
+def _is_identifier(column: str) -> bool:
+    """A company's or a care home's number can look like a phone number. Its header says that it is "the number of"."""
+    words = _list_words(column)
+    return bool(words & IDENTIFIER_WORDS) and not _names_phone(column) and not words & CALLED_WORDS
 
 
 def is_code(column: str, rows: column_content.Rows) -> bool:
@@ -197,8 +228,12 @@ def is_longitude(column: str) -> bool:
 
 
 def add_phone_columns(mapping: Mapping[str, str], samples: Mapping[str, Sequence[str]]) -> dict[str, str]:
-    """Return the mapping, with unrecognised columns that hold only phone numbers mapped to a phone field."""
+    """Return the mapping, with unrecognised columns that hold only phone numbers mapped to a phone field.
+
+    An identifier or a former number is never one.
+    """
     unused = [each for each, field in mapping.items() if not field and not _list_words(each) & OTHER_PHONE_WORDS]
+    unused = [each for each in unused if not (_is_identifier(each) or vocabulary.is_former(each))]
     found = [each for each in unused if _holds_phones(each, samples.get(each, ()))]
     return _reassign_deputy_phones({**mapping, **dict.fromkeys(found, "contact_phone")})
 

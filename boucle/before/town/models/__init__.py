@@ -14,6 +14,7 @@ from boucle.before.town.models.records import (
     Role,
     Site,
 )
+from boucle.before.town.models.sectors import Sector
 
 Held = Role | Site | Equipment | Refuge | Reserve  # the records that have a contact
 HELD_MODELS: tuple[type[Held], ...] = (Role, Site, Equipment, Refuge, Reserve)
@@ -34,6 +35,7 @@ __all__ = [
     "Reserve",
     "Risk",
     "Role",
+    "Sector",
     "Site",
 ]
 

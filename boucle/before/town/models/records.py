@@ -9,7 +9,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from boucle.before.town.enums import NEVER_OPEN_STAKES, Discipline, MeansType, Ownership, StakeType
+from boucle.before.town.enums import NEVER_OPEN_STAKES, Discipline, Gravity, Likelihood, MeansType, Ownership, StakeType
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import Hazard
@@ -66,6 +66,11 @@ class Risk(Record):
     label = models.CharField(max_length=160)
     territory = models.ForeignKey(Territory, models.PROTECT, null=True, blank=True, related_name="+")
     consequence = models.CharField(max_length=500, blank=True)
+    # What residents must do, one step on each line. Empty: the model's, which follows the reader's language.
+    instructions = models.TextField(max_length=1500, blank=True, default="", db_default="")
+    likelihood = models.CharField(max_length=8, choices=Likelihood.choices, blank=True, default="", db_default="")
+    gravity = models.CharField(max_length=8, choices=Gravity.choices, blank=True, default="", db_default="")
+    thresholds = models.TextField(max_length=1500, blank=True, default="", db_default="")  # one a line; staff only
 
     class Meta(Record.Meta):
         db_table = "plans_risk"

@@ -11,10 +11,14 @@ from boucle.before.town.enums import NEVER_OPEN_STAKES, Content, Ownership, Stak
 from boucle.before.town.models import Equipment, Refuge, Reserve, Risk, Role, Site
 from boucle.before.town.records import on_call, types
 from boucle.before.town.records.base_form import EntryForm
+from boucle.before.town.risks import queries as risks_queries
 from boucle.foundation.core.fields import PhoneField
-from boucle.foundation.core.text import truncate
+from boucle.foundation.core.text import clean_line, truncate
 from boucle.foundation.files.cells import scalars
 from boucle.foundation.territories.models import Territory
+
+MAX_INSTRUCTIONS = 8
+SHEET_FIELDS = ("instructions", "likelihood", "gravity", "thresholds")
 
 
 class PersonForm(EntryForm):
@@ -91,8 +95,13 @@ class RiskForm(EntryForm):
         "label": gettext_lazy("For example: “the stream overflows into rue du Thier”."),
         "code": gettext_lazy("In France the GASPAR code; leave it empty if you do not know it."),
         "territory": gettext_lazy("Leave it empty for all of them."),
+        "instructions": gettext_lazy(
+            "One on each line. Residents read them on the home page, in the leaflet and in a crisis. The plan’s "
+            "prepared alert is rewritten from them."
+        ),
+        "thresholds": gettext_lazy("One on each line: “2.10 m at the bridge: close the quay”. Crisis team only."),
     }
-    rows = {"consequence": 3}
+    rows = {"consequence": 3, "instructions": 5, "thresholds": 3}
 
     class Meta:
         model = Risk
@@ -103,6 +112,28 @@ class RiskForm(EntryForm):
         assert isinstance(field, forms.ModelChoiceField)
         field.queryset = self.entry_set.select_communes() | Territory.objects.filter(pk=self.instance.territory_id)
         field.empty_label = _("All of them")
+        if self.instance.pk and not self.instance.instructions:
+            self.initial["instructions"] = risks_queries.format_model(self.instance.hazard)
+
+    def clean_instructions(self) -> str:
+        """The model's text is stored as none, so that it is still translated."""
+        lines = _list_lines(self.cleaned_data["instructions"])
+        if len(lines) > MAX_INSTRUCTIONS:
+            raise forms.ValidationError(_("Enter eight instructions at most."))
+        model = _list_lines(risks_queries.format_model(self.instance.hazard))
+        return "" if lines == model else "\n".join(lines)
+
+    def clean_thresholds(self) -> str:
+        return "\n".join(_list_lines(self.cleaned_data["thresholds"]))
+
+    def get_entry_values(self) -> dict[str, Any]:
+        """A form or a file that lacks a field leaves it as it is."""
+        unsent = {name for name in SHEET_FIELDS if self.add_prefix(name) not in self.data}
+        return {name: value for name, value in super().get_entry_values().items() if name not in unsent}
+
+
+def _list_lines(typed: str) -> list[str]:
+    return list(filter(None, (clean_line(each).lstrip("-•* ") for each in typed.splitlines())))
 
 
 class StakeForm(EntryForm):

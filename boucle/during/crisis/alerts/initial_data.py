@@ -100,6 +100,15 @@ def without_shelters(initial: dict[str, Any]) -> dict[str, Any]:
     }
 
 
+def with_assembly_point(initial: dict[str, Any]) -> dict[str, Any]:
+    """Move the assembly point from an order's steps, in each language, to the field of its form."""
+    prefixes = tuple(phrases.format_assembly_step("", each) for each in phrases.load_phrases()["languages"])
+    own = {name: steps.splitlines() for name, steps in initial.items() if name.startswith("steps")}
+    points = (step.partition(": ")[2] for step in own.get("steps", ()) if step.startswith(prefixes))
+    kept = {name: "\n".join(each for each in steps if not each.startswith(prefixes)) for name, steps in own.items()}
+    return initial | kept | {"assembly_point": next(points, "")}
+
+
 def list_preset_messages(room: Room) -> list[tuple[str, PresetMessage]]:
     """Return the plans' preset messages, the crisis's own hazard first, each with its key in the form's URL."""
     messages = presets.list_preset_messages(room.situation.territory)

@@ -52,5 +52,7 @@ def _translate_headline(alert: PublicAlert, event: str, language: str) -> str:
 def _translate_step(step: str, main: Mapping[str, Any], language: str) -> str:
     if codes := phrases.list_step_codes([step]):
         return phrases.list_step_labels(codes, language)[0]
-    prefix = phrases.format_shelter_step("", main["language"])
-    return phrases.format_shelter_step(step.removeprefix(prefix), language) if step.startswith(prefix) else step
+    for format_step in (phrases.format_shelter_step, phrases.format_assembly_step):
+        if step.startswith(prefix := format_step("", main["language"])):
+            return format_step(step.removeprefix(prefix), language)
+    return step

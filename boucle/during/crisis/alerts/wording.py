@@ -30,6 +30,7 @@ class Words:
     free: Sequence[str] = ()
     advice: Sequence[str] = ()
     description: str = ""
+    assembly: Sequence[str] = ()  # where to gather, if anywhere
 
 
 @dataclass
@@ -60,7 +61,8 @@ class Wording:
     def _write_order(self, order: Order | None, answer: Answer, homes: Sequence[Address], language: str) -> OwnMessage:
         assert order is not None
         words = self._get_words(order, language)
-        lines = [words.instruction, self._name_subject(order, answer, homes, language), *words.shelters, *words.free]
+        subject = self._name_subject(order, answer, homes, language)
+        lines = [words.instruction, subject, *words.assembly, *words.shelters, *words.free]
         return OwnMessage(
             language=language,
             speaker="",
@@ -85,7 +87,7 @@ class Wording:
         ending = [", ".join(dict.fromkeys(each.subject for each in words))]
         if answer.order:
             ending.insert(0, _join(phrases.get_phrase("otherwise", language), words[-1].instruction, language))
-        shelters = list(dict.fromkeys(step for each in words for step in each.shelters))
+        shelters = list(dict.fromkeys(step for each in words for step in (*each.assembly, *each.shelters)))
         return OwnMessage(language, "", ending[-1], [*lines, *ending], shelters, [*short_lines, *ending])
 
     def _name_subject(self, order: Order, answer: Answer, homes: Sequence[Address], language: str) -> str:
@@ -102,7 +104,7 @@ class Wording:
 def _list_fallbacks(words: Words, places: str) -> list[list[str]]:
     """Leave out the hazard, then the shelter, then the street. The instruction is never left out."""
     first = words.instruction or words.subject
-    return [[first, places, *words.shelters[:1]], [first, places], [first]]
+    return [[first, places, *(words.assembly or words.shelters[:1])], [first, places], [first]]
 
 
 def _name_places(order: Order, answer: Answer, homes: Sequence[Address], language: str) -> str:
@@ -139,14 +141,16 @@ def _read_words(order: Order, alert: PublicAlert | None, language: str) -> Words
     instruction = next((each for each in steps if each in leading), "" if order.ended_at else leading[0])
     standard = {label for _code, label in phrases.list_presets("steps", language)}
     shelters = [each for each in steps if each.startswith(phrases.format_shelter_step("", language))]
+    assembly = [each for each in steps if each.startswith(phrases.format_assembly_step("", language))]
     headline = [text.headline] if translations.has_own_headline(alert) else []
     return Words(
         instruction=instruction,
         subject=_name_order(order, text.event, language),
         shelters=shelters,
-        free=[*headline, *(each for each in steps if each not in standard and each not in shelters)],
+        free=[*headline, *(each for each in steps if each not in (*standard, *shelters, *assembly))],
         advice=[each for each in steps if each in standard and each != instruction],
         description=text.description,
+        assembly=assembly,
     )
 
 

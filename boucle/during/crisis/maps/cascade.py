@@ -85,7 +85,7 @@ def _list_towns(territory: Territory, user: User) -> list[inventory_queries.Town
     towns = [inventory_queries.get_town(each, is_whole=dominos_rules.is_staff(each, user)) for each in inventories]
     if any(town.services and each.territory_id == territory.pk for each, town in zip(inventories, towns, strict=True)):
         return towns
-    test = power_cut_queries.select_power_cuts(territory).last()
+    test = power_cut_queries.find_current(territory)
     if test and plans_rules.is_staff(test.plan, user):
         towns.append(draft.compile_draft(draft.build_draft(test.plan, test.answers)))
     return towns

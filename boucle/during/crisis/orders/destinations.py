@@ -58,6 +58,4 @@ def _split_refuges(room: Room) -> tuple[list[Refuge], dict[Refuge, str]]:
 
 def _mark_exposed(room: Room, places: list[Place]) -> dict[Place, str]:
     hazards = HazardAreas(room)
-    warning = _("In the hazard’s zone: %(zone)s")
-    zones = {each: hazards.find(each) for each in hazards.sort(places)}
-    return {each: zone and warning % {"zone": zone} for each, zone in zones.items()}
+    return {each: hazards.warn(each) for each in hazards.sort(places)}

@@ -22,6 +22,7 @@ from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.orders import destinations
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock, stored_labels
+from boucle.foundation.core.fields import LineField
 from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses.areas import Area
@@ -47,6 +48,7 @@ class OrderForm(AlertForm):
         widget=forms.RadioSelect,
     )
     shelter = forms.ChoiceField(label=gettext_lazy("Shelter for evacuees"), required=False)
+    assembly_point = LineField(label=gettext_lazy("Assembly point"), max_length=120, required=False)
 
     def __init__(self, *args: Any, room: Room, zone: Zone | None = None, **options: Any) -> None:
         """`zone` is the order in force that the form changes."""
@@ -66,6 +68,18 @@ class OrderForm(AlertForm):
         self.shelters = {f"{stored_labels.get_name(each)}-{each.pk}": each for each in warnings}
         self.set_choices("shelter", self.list_shelter_choices(warnings))
         self.fields["shelter"].is_conditional = True  # type: ignore[attr-defined]  # hides “optional”
+        if refuge_id := self.initial.get("refuge_id"):
+            self.choose_refuge(refuge_id)
+
+    def choose_refuge(self, refuge_id: int) -> None:
+        """Preselect a shelter of the town, open or not. One that is full or under an order is not on offer."""
+        for key, each in self.shelters.items():
+            if refuge_id == (each.pk if isinstance(each, Refuge) else each.refuge_id):
+                self.initial["shelter"] = key
+
+    @property
+    def lacks_planned_shelter(self) -> bool:
+        return bool(self.initial.get("refuge_id")) and "shelter" not in self.initial
 
     @classmethod
     def build_evacuation(cls, initial: dict[str, Any], *, room: Room, zone: Zone) -> "OrderForm":
@@ -191,6 +205,8 @@ class OrderForm(AlertForm):
 
     def build_text(self, language: str, headline: str, steps: str, description: str) -> dict[str, Any]:
         text = super().build_text(language, headline, steps, description)
+        if (point := self.cleaned_data["assembly_point"]) and self.cleaned_data["kind"] == ZoneKind.EVACUATED:
+            text["steps"].append(phrases.format_assembly_step(point, language))
         if shelter := self.get_shelter():
             address = shelter.address
             if isinstance(shelter, Shelter):

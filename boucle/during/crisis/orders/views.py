@@ -27,7 +27,7 @@ from boucle.during.crisis.maps import follow_up
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.maps.queries import select_ready_areas
 from boucle.during.crisis.models import PublicAlert, Zone
-from boucle.during.crisis.orders import address_check
+from boucle.during.crisis.orders import address_check, sectors
 from boucle.during.crisis.orders.forms import NO_SHELTER, OrderForm, ReturnForm
 from boucle.during.crisis.views import RoomContext, build_page_context, get_watched_territory, room_view
 from boucle.foundation.core import form_pages, page_cache
@@ -57,7 +57,8 @@ def check_address(request: HttpRequest, slug: str) -> HttpResponseBase:
 def give_order(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     """Order an area to evacuate or to shelter in place.
 
-    `?kind=<kind>` preselects which, and `?ready=<key>` starts from a plan's preset message.
+    `?kind=<kind>` preselects which, `?ready=<key>` starts from a plan's preset message, and `?sector=<id>` from one of
+    the town's evacuation sectors.
     """
     message = initial_data.find_preset_message(ctx.room, request.GET.get("ready", ""))
     initial = initial_data.build_new_initial(ctx.room, message)
@@ -66,10 +67,14 @@ def give_order(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     prepared = list(select_ready_areas(ctx.room.situation.territory).values_list("pk", flat=True)[:2])
     if len(prepared) == 1:
         initial["hazard_zone"] = prepared[0]
+    offered = sectors.list_offered(ctx.room)
+    sector = next((each for each in offered if str(each.pk) == request.GET.get("sector")), None)
     return _order_page(
         request,
         ctx,
-        initial=initial,
+        initial=initial | sectors.build_initial(sector, ctx.room) if sector else initial,
+        sectors=offered,
+        sector=sector,
         save=lambda data: publication.create_alert(room=ctx.room, user=ctx.user, draft=data["draft"]),
         can_cover_commune=True,
     )
@@ -173,6 +178,7 @@ def _build_initial(initial: dict[str, Any], proposal: proposals.Proposal) -> dic
         shelter = f"shelter-{proposal.shelter_id}"
     steps = phrases.list_order_steps(initial["event"], responses.BY_KIND[proposal.kind])
     ready = [each for each in initial["ready"] if each not in steps]
+    initial = initial_data.with_assembly_point(initial)
     return initial_data.without_shelters(initial) | {"kind": proposal.kind, "shelter": shelter, "ready": ready}
 
 

@@ -1,11 +1,13 @@
-"""Which shelters lie in the zone of a crisis's hazard. They stay usable, but come after the others."""
+"""Which shelters lie in the zone of a crisis's hazard, or lack power in a cut. They come after the others."""
 
 from collections.abc import Iterable
 from functools import cached_property
 from typing import TypeVar
 
 import shapely
+from django.utils.translation import gettext as _
 
+from boucle.before.dominos.power_cut import queries as power_cut_queries
 from boucle.before.plans.models import Scenario
 from boucle.before.town.exposure.queries import select_zones
 from boucle.before.town.models import Refuge
@@ -29,9 +31,16 @@ class HazardAreas:
         """Return the name of the zone that holds a place, if any."""
         return next((name for name, area in self._areas if area.contains(place.location)), "")
 
+    def warn(self, place: Shelter | Refuge) -> str:
+        """Return what staff must know before they send people to a place, or ""."""
+        if zone := self.find(place):
+            return _("In the hazard’s zone: %(zone)s") % {"zone": zone}
+        refuge_id = place.pk if isinstance(place, Refuge) else place.refuge_id
+        return self._power_warnings.get(refuge_id, "")
+
     def sort(self, places: Iterable[Place]) -> list[Place]:
         found = list(places)
-        return sorted(found, key=lambda each: bool(self.find(each))) if len(found) > 1 else found
+        return sorted(found, key=lambda each: bool(self.warn(each))) if len(found) > 1 else found
 
     @cached_property
     def _areas(self) -> list[tuple[str, Area]]:
@@ -44,6 +53,18 @@ class HazardAreas:
             *((each.name, Area(territory, drawing=shapely.geometry.shape(each.geometry))) for each in mapped),
             *((each.title, build_zone_area(each)) for each in flooded),
         ]
+
+    @cached_property
+    def _power_warnings(self) -> dict[int | None, str]:
+        """By the id of the town's shelter. Its record says whether it has power, unless the power cut test does."""
+        territory = self.room.situation.territory
+        if self.room.situation.hazard != Hazard.SHEDDING:
+            return {}
+        if test := power_cut_queries.find_current(territory):
+            lost = power_cut_queries.compute_result(test).lost
+            return {each.site.refuge_id: each.cause for each in lost if each.site.is_shelter and not each.minute}
+        unpowered = Refuge.objects.filter(town=territory, hours_without_power=0).values_list("pk", flat=True)
+        return dict.fromkeys(unpowered, _("No backup power."))
 
     def _list_hazards(self) -> set[str]:
         """Empty if the crisis does not say what it is about: every map then counts."""

@@ -23,7 +23,7 @@ COLUMN_ROLES = {
     r"|\bfils\b|enfant|conjoint|(?<!nom de )famille|(nom|tel|telephone|prenom|adresse) (du )?contact"
     r"|contact (name|phone|nom|prenom)|\b(aides?|soins?|repas|visites?) a domicile"
     r"|emergency|\bkin\b|mail|courriel|naissance|dossier|secu|acces|digicode|mobilite|service|organisme"
-    r"|electronique|\bmel\b|^ancien(ne)?s? |\bancien(ne)?$|curat(eur|rice)|pharmaci|\bkine|docteur|employeur",
+    rf"|electronique|\bmel\b|{vocabulary.FORMER}|curat(eur|rice)|pharmaci|\bkine|docteur|employeur",
     "phone": rf"\b({vocabulary.ANY_PHONE})\b",
     "number": rf"^({vocabulary.HOUSE_NUMBER})( de| dans la)?( maison| rue| voie| voirie)?$"
     r"|^(huis|haus)(nummer|nr)$",

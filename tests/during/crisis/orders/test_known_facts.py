@@ -91,7 +91,7 @@ def test_a_shelter_in_the_hazards_zone_is_marked_and_never_first(crew, mayor):
     form = mayor.get(reverse("crisis:give_order", args=[crew.room.pk])).context["form"]
     assert ["Les berges" in label for _key, label in form.fields["shelter"].choices] == [False] * 3 + [True] * 2
     page = read_page(mayor, crew, "shelters")
-    assert page.index("Dojo") < page.index("Annexe") < page.index("Les berges")
+    assert page.index("Dojo") < page.index("Annexe") < page.rindex("Les berges")
     evacuate(crew, COURT)
     assert check_address(get_town(crew), f"1 {COURT}").shelter.name == hall.name  # the gym is nearer
     HazardZone.objects.update(hazard="avalanche")

@@ -67,9 +67,8 @@ def activate_scenario(
     plan = scenario.plan
     rules.check_manage(plan, user)
     lock_scenario(scenario)  # a form submitted twice waits here
-    result = queries.find_activation_by_key(form_key)
-    if result is not None:
-        return result
+    if replay := queries.find_activation_by_key(form_key):
+        return replay
     start = starts_at or clock.now()
     _validate_activation(nature, start)
     if nature != Nature.REAL and not queries.list_active_measures(scenario).exists():  # a real crisis cannot wait
@@ -82,6 +81,7 @@ def activate_scenario(
         form_key=form_key,
         name=name,
         nature=nature,
+        hazard=scenario.hazard,
         end_review_on=end_review_on,
     )
     return activate_cell(situation=situation, scenario=scenario, user=user, start=start, plays_alone=plays_alone)
@@ -100,6 +100,7 @@ def activate_cell(
     tasked = [measure for measure in measures if not measure.is_standing]
     drafts = [_build_task_draft(measure, start) for measure in tasked]
     tasks = tasks_actions.create_tasks(territory=situation.territory, drafts=drafts, by=user, situation=situation)
+    studied = _create_study_tasks(situation, start, user)
     activation = Activation.objects.create(
         scenario=scenario,
         situation=situation,
@@ -108,10 +109,24 @@ def activate_cell(
         started_by=user,
         plays_alone=plays_alone and scenario is not None and situation.nature == Nature.EXERCISE,
     )
-    action_recorded.send(sender=None, situation=situation, text=_format_activation(activation, tasks), user=user)
+    action_recorded.send(
+        sender=None, situation=situation, text=_format_activation(activation, [*tasks, *studied]), user=user
+    )
     stand_down.cancel_superseded(situation)
     alert_people(activation=activation, measures=measures, measure_tasks=list(zip(tasked, tasks, strict=True)), by=user)
     return activation
+
+
+@site_language()
+def _create_study_tasks(situation: Situation, start: datetime, user: User) -> list[Task]:
+    """Create a task for each site that the town's power cut study says will stop."""
+    drafts = [
+        tasks_actions.TaskDraft(each.title, role=each.role, due_at=start + timedelta(minutes=each.minutes))
+        for each in queries.list_study_actions(situation.territory, situation.hazard)
+    ]
+    if not drafts:
+        return []
+    return tasks_actions.create_tasks(territory=situation.territory, drafts=drafts, by=user, situation=situation)
 
 
 @site_language()

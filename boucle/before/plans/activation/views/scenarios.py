@@ -56,6 +56,7 @@ def scenario_detail(request: MemberRequest, slug: str, number: int) -> HttpRespo
         "scenario": scenario,
         "can_manage": can_manage,
         "sections": queries.group_by_section(queries.list_active_measures(scenario)),
+        "studied": queries.list_study_actions(plan.territory, scenario.hazard),
         "injects": list(queries.list_injects(scenario)) if can_manage else [],
         "history": past_uses,
         "to_play": [past_lesson for past_lesson in past_uses.learnt if past_lesson.is_open] if can_manage else [],

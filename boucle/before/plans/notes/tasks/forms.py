@@ -44,6 +44,10 @@ class TaskForm(forms.Form):
 
     def __init__(self, data: Any, *, plan: Plan, task: PlannedTask, seen: str) -> None:
         super().__init__(data, initial={**asdict(task), "delay": _get_delay_key(task), "seen": seen})
+        if plan.is_public:
+            self.fields["title"].help_text = _(
+                "The plan is public, so anybody may read this. Give no name or door code."
+            )
         marks = cards_engine.STANDING_MARKS
         standing = replace(task, minutes=None, moment=marks.get(settings.LANGUAGE_CODE, marks["fr"]))
         timed = [replace(task, minutes=minutes, moment="") for minutes in (*USUAL_MINUTES, None)]

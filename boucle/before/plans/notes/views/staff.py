@@ -14,7 +14,7 @@ from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions, queries
 from boucle.before.plans.notes import rules as notes_rules
 from boucle.before.plans.notes.engine import merge
-from boucle.before.plans.notes.forms import AnswerForm
+from boucle.before.plans.notes.forms import AnswerForm, CommentForm
 from boucle.before.plans.notes.records import views as record_views
 from boucle.before.plans.notes.tasks import views as task_views
 from boucle.before.plans.sections import tree
@@ -36,6 +36,25 @@ def pending_note_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     plan, _user = views.get_managed_plan(request, slug)
     return views.render_plan_page(
         request, "plans/work/notes.html", {"plan": plan, "notes": queries.list_unanswered_notes(plan)}
+    )
+
+
+@member_view("GET", "POST")
+def comment_section(request: MemberRequest, reference: str) -> HttpResponseBase:
+    """Comment on a section, for the crisis staff only."""
+    section = views.get_readable_section(request, reference)
+    rules.check_staff(section.plan, request.user)
+    layout.set_page_territory(request, section.plan.territory)
+    url = reverse("plans:section", args=[reference])
+    return form_pages.form_page(
+        request,
+        CommentForm,
+        title=_("Comment on “%(title)s”") % {"title": section.contribution.title},
+        lede=_("Only the crisis team reads it, even once the plan is public."),
+        save=lambda data: actions.comment_section(section=section, user=request.user, **data),
+        success=_("Your comment is saved."),
+        next_url=f"{url}#notes",
+        cancel_url=url,
     )
 
 

@@ -14,6 +14,8 @@ from boucle.before.plans.interview import imported
 from boucle.before.plans.models import Leaflet, Plan, Section
 from boucle.before.plans.notes import queries as notes_queries
 from boucle.before.plans.sections import changes, state, summary, tree
+from boucle.before.plans.sheets import parts as sheets_parts
+from boucle.before.plans.sheets.queries import Sheets
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -114,9 +116,16 @@ def section_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     context |= {"section": section, "node": node, "previous": previous, "following": following}
     context["subsections"] = [each for each in context["tree"].nodes if each.section.parent_id == section.pk]
     context |= _build_section_context(request, section, is_staff=context["is_staff"])
+    context |= _describe_sheet(section, is_staff=context["is_staff"])
     context["pooled"] = pooled.find_table(section, is_public=not (context["is_staff"] or context["is_partner"]))
     response = views.render_plan_page(request, "plans/section.html", context)
     return page_cache.mark_public_if_anonymous(request, response, section.plan.territory)
+
+
+def _describe_sheet(section: Section, *, is_staff: bool) -> dict[str, Any]:
+    sheets = Sheets(section.plan, is_staff=is_staff)
+    sheet = sheets_parts.map_sections(sheets).get(section.pk) if section.hazard else None
+    return {"sheet": sheet, "sheet_blocks": sheets_parts.list_blocks(sheets, sheet, section)} if sheet else {}
 
 
 def _render_gone(request: HttpRequest, section: Section) -> HttpResponseBase:

@@ -112,6 +112,10 @@ def format_shelter_step(place: str, language: str) -> str:
     return join_with_colon(get_phrase("shelter", language), place, language)
 
 
+def format_assembly_step(place: str, language: str) -> str:
+    return join_with_colon(get_phrase("assembly", language), place, language)
+
+
 def format_circle(place: str, kilometres: float, language: str) -> str:
     radius = f"{kilometres:g}".replace(".", "." if language in ("en", "ar") else ",")
     return get_phrase("around", language).format(km=radius, place=place)

@@ -77,9 +77,9 @@ def _describe_shelters(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]
     readable = [each for each in shelters if each.room_id == room.pk or rules.can_enter(each.room, ctx.user)]
     return {
         "shelters": shelters,
+        "warnings": {each: hazards.warn(each) for each in shelters},
         "readable": readable,
         "editable": [each for each in readable if each.room_id == room.pk or rules.can_operate(each.room, ctx.user)],
-        "exposed": list(filter(hazards.find, shelters)),
         **_search(SearchForm(post if "query" in post else None), readable, ctx),
     }
 

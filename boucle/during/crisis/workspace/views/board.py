@@ -17,7 +17,7 @@ from boucle.during.crisis.sources import queries as sources_queries
 from boucle.during.crisis.sources.gauges import queries as gauges_queries
 from boucle.during.crisis.teams import queries as teams_queries
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, staff_view
-from boucle.during.crisis.workspace import key_figures, overview
+from boucle.during.crisis.workspace import key_figures, overview, plan_facts
 from boucle.foundation.core import clock, ids
 from boucle.foundation.live import fragments
 from boucle.foundation.situations.models import Situation
@@ -111,6 +111,8 @@ def _render_picture(ctx: RoomContext) -> str:
         "map": places.build_map(territory, shown, places.list_published_coordinates(room)),
         "seats": queries.list_seats(room),
         "changes": overview.list_changes(room),
+        "exposed_post": plan_facts.describe_exposed_post(room),
+        "outlook": plan_facts.find_outlook(room),
         "next_report": overview.get_next_report_time(room),
     }
     return render_to_string("crisis/board/picture.html", context)

@@ -1,15 +1,9 @@
-"""The pictogram of each hazard, and three things to do. They shorten the advice of the model plan."""
+"""The pictogram of each hazard, and the model instructions of a risk whose town has not written its own."""
 
-from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 from django.utils.translation import gettext_lazy as _
-
-from boucle.before.plans.enums import Hazard
-from boucle.before.town.models import Risk
-
-R = TypeVar("R", bound=Risk)
 
 
 @dataclass(frozen=True)
@@ -18,34 +12,58 @@ class Advice:
     steps: tuple[Any, ...]  # lazy translations
 
 
+RADIO = _("Listen to the radio.")
+DANGER = _("If somebody is in danger, call 112.")
+SCHOOL = _("Leave your children at school.")
+POWER_OFF = _("Turn off the gas and electricity.")
 SHELTER_IN_PLACE = (
     _("Go into the nearest building."),
     _("Close doors and windows, and stop the ventilation."),
-    _("Leave your children at school."),
+    SCHOOL,
 )
 GENERAL = Advice(
     "triangle-alert",
-    (_("Follow the authorities’ instructions."), _("Listen to the radio."), _("Call 112 only if a life is in danger.")),
+    (_("Follow the authorities’ instructions."), RADIO, _("Call 112 only if a life is in danger.")),
 )
 ADVICE = {
     "flood": Advice(
-        "waves-horizontal",
-        (_("Go upstairs, never to the cellar."), _("Turn off the gas and electricity."), _("Stay off flooded roads.")),
+        "waves-horizontal", (_("Go upstairs, never to the cellar."), POWER_OFF, _("Stay off flooded roads."), SCHOOL)
     ),
     "storm": Advice(
-        "wind", (_("Stay in a solid building."), _("Put off your journeys."), _("Never touch a fallen cable."))
+        "wind",
+        (
+            _("Stay in a solid building."),
+            _("Put off your journeys."),
+            _("Never touch a fallen cable."),
+            _("Keep away from trees and roofs."),
+        ),
     ),
     "heat": Advice(
         "thermometer-sun",
-        (_("Drink before you are thirsty."), _("Close the shutters by day."), _("Call neighbours who live alone.")),
+        (
+            _("Drink before you are thirsty."),
+            _("Close the shutters by day."),
+            _("Call neighbours who live alone."),
+            _("If somebody feels faint, call 112."),
+        ),
     ),
     "snow": Advice(
         "snowflake",
-        (_("Put off your journeys."), _("Never block the air vents."), _("Call neighbours who live alone.")),
+        (
+            _("Put off your journeys."),
+            _("Never block the air vents."),
+            _("Call neighbours who live alone."),
+            _("Report anybody who sleeps outdoors."),
+        ),
     ),
     "fire": Advice(
         "flame",
-        (_("Call 112 and say where the fire is."), _("Stay in a solid building."), _("Leave only when told to.")),
+        (
+            _("Call 112 and say where the fire is."),
+            _("Stay in a solid building."),
+            _("Leave only when told to."),
+            _("Close shutters and air vents."),
+        ),
     ),
     "shedding": Advice(
         "zap-off",
@@ -53,25 +71,32 @@ ADVICE = {
             _("Do not take the lift."),
             _("Never run a generator indoors."),
             _("Tell the town hall if you rely on a medical device."),
+            _("Keep the fridge closed, and save your phone’s battery."),
         ),
     ),
-    "industry": Advice("factory", SHELTER_IN_PLACE),
-    "transport": Advice("truck", SHELTER_IN_PLACE),
-    "smoke": Advice("cloud-fog", SHELTER_IN_PLACE),
-    "gas": Advice("flame", (_("Move away from the area."), _("Light no flame, and do not turn back."))),
-    "tsunami": Advice("waves-arrow-up", (_("Walk to high ground."), _("Do not turn back."))),
-    "nuclear": Advice("radiation", SHELTER_IN_PLACE),
-    "dam": Advice("dam", (_("Walk to high ground."), _("Do not turn back."), _("Leave your children at school."))),
+    "industry": Advice("factory", (*SHELTER_IN_PLACE, _("Light no flame, and listen to the radio."))),
+    "transport": Advice("truck", (*SHELTER_IN_PLACE, _("Light no flame, and listen to the radio."))),
+    "smoke": Advice("cloud-fog", (*SHELTER_IN_PLACE, RADIO)),
+    "gas": Advice(
+        "flame",
+        (_("Move away from the area."), _("Light no flame, and do not turn back."), _("Call 112 once you are clear.")),
+    ),
+    "tsunami": Advice(
+        "waves-arrow-up",
+        (
+            _("Walk to high ground."),
+            _("Do not turn back."),
+            _("Stay there until the alert ends: more waves may follow."),
+        ),
+    ),
+    "nuclear": Advice("radiation", (*SHELTER_IN_PLACE, _("Take iodine only when told to."))),
+    "dam": Advice("dam", (_("Walk to high ground."), _("Do not turn back."), SCHOOL, RADIO)),
     "drought": Advice(
         "droplet-off",
-        (
-            _("Follow the water restrictions."),
-            _("Do not water gardens or fill pools."),
-            _("Light no fire outdoors."),
-        ),
+        (_("Follow the water restrictions."), _("Do not water gardens or fill pools."), _("Light no fire outdoors.")),
     ),
     "ground": Advice(
-        "mountain", (_("Move away from the area."), _("Do not turn back."), _("Stay out of damaged buildings."))
+        "mountain", (_("Move away from the area."), _("Do not turn back."), _("Stay out of damaged buildings."), DANGER)
     ),
     "quake": Advice(
         "activity",
@@ -79,6 +104,7 @@ ADVICE = {
             _("Shelter under sturdy furniture."),
             _("After the tremor, leave by the stairs."),
             _("Keep away from buildings."),
+            POWER_OFF,
         ),
     ),
     "avalanche": Advice(
@@ -87,6 +113,7 @@ ADVICE = {
             _("Stay indoors, away from the slope."),
             _("Stay off closed roads and slopes."),
             _("Leave only when told to."),
+            DANGER,
         ),
     ),
     "coast": Advice(
@@ -95,6 +122,7 @@ ADVICE = {
             _("Keep away from the shore and sea walls."),
             _("Go upstairs, never to the cellar."),
             _("Stay off flooded roads."),
+            POWER_OFF,
         ),
     ),
     "cyclone": Advice(
@@ -103,6 +131,7 @@ ADVICE = {
             _("Stay in a solid building."),
             _("Close the shutters, and keep away from windows."),
             _("Stay in during the lull: the wind returns."),
+            RADIO,
         ),
     ),
     "water": Advice(
@@ -111,6 +140,7 @@ ADVICE = {
             _("Drink and cook with bottled water."),
             _("Wait for the all-clear before drinking tap water."),
             _("Call neighbours who live alone."),
+            _("Boiling does not remove chemical pollution."),
         ),
     ),
     "volcano": Advice(
@@ -119,6 +149,7 @@ ADVICE = {
             _("Leave as soon as you are told to."),
             _("Keep out of valleys and ravines."),
             _("If ash falls, stay in and cover your nose and mouth."),
+            RADIO,
         ),
     ),
     "erosion": Advice(
@@ -127,6 +158,7 @@ ADVICE = {
             _("Keep away from the top and foot of cliffs and dunes."),
             _("Stay on open paths."),
             _("Report cracks to the town hall."),
+            DANGER,
         ),
     ),
     "mine": Advice(
@@ -135,11 +167,17 @@ ADVICE = {
             _("Stay out of old mines and off spoil heaps."),
             _("If the ground moves or you suspect gas, get out and call 112."),
             _("Light no flame, and do not turn back."),
+            _("Do not drink from local wells or springs."),
         ),
     ),
     "munitions": Advice(
         "bomb",
-        (_("Never touch or move the object."), _("Note the spot, then move away."), _("Tell the police, or call 112.")),
+        (
+            _("Never touch or move the object."),
+            _("Note the spot, then move away."),
+            _("Tell the police, or call 112."),
+            _("Light no fire nearby."),
+        ),
     ),
     "clay": Advice(
         "brick-wall",
@@ -147,6 +185,7 @@ ADVICE = {
             _("Keep rainwater and trees away from foundations."),
             _("Photograph and date any cracks."),
             _("Report them to the town hall and your insurer."),
+            _("If a wall may fall, get out and call 112."),
         ),
     ),
     "radon": Advice(
@@ -155,6 +194,7 @@ ADVICE = {
             _("Air your home for ten minutes a day."),
             _("Never block the air vents."),
             _("Measure the radon in your home in winter."),
+            _("Above 300 Bq/m³, have the floor sealed and the ventilation improved."),
         ),
     ),
     "health": Advice(
@@ -167,22 +207,10 @@ ADVICE = {
     ),
     "cyber": Advice(
         "shield-alert",
-        (_("Beware of messages in the town’s name."), _("Never give a password or bank details.")),
+        (_("Beware of messages in the town’s name."), _("Never give a password or bank details."), DANGER),
     ),
 }
 
 
 def get_advice(hazard: str) -> Advice:
     return ADVICE.get(hazard, GENERAL)
-
-
-def group_risks(risks: Iterable[R]) -> list[list[R]]:
-    """Group the risks that share their advice, such as a flood and its sub-types. Official ones come first."""
-    groups: dict[str, list[R]] = {}
-    for risk in risks:
-        groups.setdefault(risk.label if risk.hazard == Hazard.OTHER else risk.hazard, []).append(risk)
-    return sorted(groups.values(), key=lambda group: not is_official(group))
-
-
-def is_official(group: Iterable[Risk]) -> bool:
-    return any(risk.code for risk in group)

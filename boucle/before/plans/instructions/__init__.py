@@ -1,0 +1,1 @@
+"""What a plan quotes of a risk's instructions to residents."""
