@@ -64,6 +64,15 @@ def check_staff(plan: Plan, user: accounts_queries.AnyUser) -> None:
         raise ForbiddenError(_("This part of the plan is for its crisis staff."))
 
 
+def can_comment(plan: Plan, user: accounts_queries.AnyUser) -> bool:
+    return is_staff(plan, user, Right.OPERATE)
+
+
+def check_comment(plan: Plan, user: accounts_queries.AnyUser) -> None:
+    if not can_comment(plan, user):
+        raise ForbiddenError(_("This part of the plan is for its crisis staff."))
+
+
 def can_record_printing(plan: Plan, user: accounts_queries.AnyUser) -> bool:
     return is_staff(plan, user, Right.OPERATE)
 

@@ -33,7 +33,9 @@ PLACE_NAME = (
 CONTACT_NAME = "nom du contact|contact|personne contact|personne a contacter|referent|responsable|interlocuteur"
 
 STREET = "adresse|address|rue|adresse complete|adresse postale|numero et voie"
-ADDRESS = f"{STREET}|voie|street|street name|street address|streetaddress|lieu|endroit|location|emplacement"
+ADDRESS = (
+    f"{STREET}|voie|nom de la voie|street|street name|street address|streetaddress|lieu|endroit|location|emplacement"
+)
 ADDRESS_WORDS = "adresse|address|rue|voie|street|adres|straat|strasse"  # anywhere in a header
 HOUSE_NUMBER = "n|no|num|numero|nr|number"
 POSTAL_CODE = "code postal|cp|postal code|postcode|zip|zip code|postalcode|addr postcode|codepostal"

@@ -11,6 +11,10 @@ from boucle.before.dominos.power_cut import draft, queries
 from boucle.before.plans import rules as plans_rules
 from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.town.models import Refuge
+from boucle.before.town.records import types
+from boucle.before.town.records.actions import editing
+from boucle.before.town.records.sets import TownEntries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language
@@ -24,7 +28,7 @@ TASK_DELAY = timedelta(days=90)
 def save_answers(*, plan: Plan, user: User, answers: dict[str, Any]) -> None:
     _lock(plan, user)
     test = queries.find_power_cut(plan) or PowerCut(plan=plan, written={"key": f"plans/{plan.slug}", "tasks": {}})
-    test.answers = answers
+    test.answers = answers | _save_shelters(plan, user, answers)
     test.save()
     if test.section is not None:
         add_to_plan(test=test, user=user)
@@ -54,6 +58,20 @@ def add_to_plan(*, test: PowerCut, user: User, replaces: int | None = None) -> N
             test.written["text"] = saved.number
         _save_tasks(test, user)
     test.save()
+
+
+def _save_shelters(plan: Plan, user: User, answers: dict[str, Any]) -> dict[str, str]:
+    """Write each shelter's hours of power on its record. Return their answers, which are now empty."""
+    shelters = TownEntries(plan.territory, types.BY_MODEL[Refuge])
+    saved = {}
+    for shelter in shelters.select():
+        name = f"generator_shelter-{shelter.pk}"
+        if (hours := answers.get(name, "")) not in ("", draft.UNTIMED):
+            editing.update_entry(
+                entry_set=shelters, entry=shelter, user=user, fields={"hours_without_power": float(hours)}
+            )
+            saved[name] = ""
+    return saved
 
 
 def _lock(plan: Plan, user: User) -> None:

@@ -151,10 +151,11 @@ def _pumps_drinking_water(site: VitalSite) -> bool:
 
 
 def _choose_backup(site: VitalSite, answer: str, country: str) -> Reserve:
-    if answer not in ("", UNTIMED):
-        return _declare(round(60 * float(answer)))
+    """A shelter's own record comes first, because every other page reads it."""
     if site.minutes is not None and (site.minutes or answer != UNTIMED):
         return _declare(site.minutes)
+    if answer not in ("", UNTIMED):
+        return _declare(round(60 * float(answer)))
     if answer == UNTIMED and site.kind != Kind.HOSPITAL:
         return Reserve(ONE_TANK)
     return _assume(site.kind, Kind.FEEDER, country) if site.kind in USUALLY_BACKED_UP else Reserve()

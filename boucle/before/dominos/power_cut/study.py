@@ -24,10 +24,10 @@ def find_study(town: Territory) -> PowerCutStudy | None:
         return None
     result = queries.compute_result(test)
     actions = list(_iter_actions(town, result))[:MAX_ACTIONS]
+    legend = _("Dark: running. Pale: stopped. * The time rests on an assumed figure.")
     blocks: list[Block] = [
-        Paragraph(result.title),
         Drawing(chart.draw(result), " ".join(f"{each.site.name}: {each.when}." for each in result.lost), False),
-        Paragraph(_("Dark: running. Pale: stopped. * The time rests on an assumed figure."), "note"),
+        Paragraph(f"{result.title}. {legend}", "note"),
     ]
     if rows := [(each.title, each.role, formatting.format_duration(each.minutes)) for each in actions]:
         blocks.append(Table(_("From the power cut test"), (_("Task"), _("Role"), _("When")), rows, is_ticked=True))
@@ -39,7 +39,8 @@ def _iter_actions(town: Territory, result: queries.Result) -> Iterator[StudyActi
     for loss in result.lost:
         if title := _name_action(loss):
             role = roles.get("care" if loss.site.kind in CARED_FOR else "logistics", roles["coordinator"])
-            minutes = max(loss.minute - LEAD_MINUTES, FIRST_MINUTES)
+            is_urgent = loss.site.code == draft.DEVICES  # some batteries are weaker than the assumed one
+            minutes = FIRST_MINUTES if is_urgent else max(loss.minute - LEAD_MINUTES, FIRST_MINUTES)
             yield StudyAction(fit(Task, "title", title), role["name"], minutes)
 
 

@@ -18,6 +18,7 @@ from boucle.before.town.models import Entry, Risk
 from boucle.before.town.risks import queries as risks_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.languages import site_language
+from boucle.foundation.core.text import tokenize
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.enums import Hazard
@@ -66,10 +67,10 @@ def _remove_paragraph(section: Section, user: User | None) -> None:
 
 def _rewrite_crises(risk: Risk, former: str) -> None:
     """A crisis under way follows, unless its staff have edited its instructions."""
-    quoted = (former or risks_queries.format_model(risk.hazard)).splitlines()
+    quoted = tokenize(former or risks_queries.format_model(risk.hazard))  # a form may have changed its spaces
     running = Situation.objects.running().filter(territory__outward__outside=risk.town_id, hazard__in=("", risk.hazard))
     for situation in running.select_related("territory"):
-        if situation.instructions == quoted and (former or situation.hazard):
+        if tokenize(" ".join(situation.instructions)) == quoted and (former or situation.hazard):
             lines = risks_queries.list_crisis_instructions(situation.territory, risk.hazard, situation.name, ())
             Situation.objects.filter(pk=situation.pk).update(instructions=lines)
             situations_actions.invalidate_pages(situation)

@@ -10,4 +10,5 @@ def compose_alert(hazard: str, instructions: str) -> str:
     if not instructions:
         return str(model.get("alert", ""))
     sentences = [each if each.endswith(tuple(".!?")) else f"{each}." for each in instructions.splitlines()]
-    return " ".join([f"{Hazard(hazard).label}.", *sentences])
+    ending = [] if "112" in instructions else [model_text.load("shared")["alert_ending"]]
+    return " ".join([f"{Hazard(hazard).label}.", *sentences, *ending])

@@ -88,7 +88,7 @@ def submit_note(
 @transaction.atomic
 def comment_section(*, section: Section, user: User, text: str, form_key: UUID | None = None) -> Note:
     """Add a remark that only the crisis staff ever read, even if the plan is published later."""
-    rules.check_staff(section.plan, user)
+    rules.check_comment(section.plan, user)
     content = _build_first_content(section, None, NoteType.REMARK, text, {"speaker": Speaker.OTHER})
 
     def hide(contribution: Contribution) -> None:

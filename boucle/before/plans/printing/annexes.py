@@ -12,6 +12,7 @@ from boucle.before.plans.leaflet.queries import get_leaflet
 from boucle.before.plans.models import Card, Measure
 from boucle.before.plans.printing import calls, parts
 from boucle.before.plans.printing.content import PlanContent
+from boucle.before.plans.sheets.blocks import iter_exposed_shelters
 from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Discipline
 from boucle.before.town.exposure import queries as exposure_queries
@@ -31,8 +32,10 @@ def list_meeting_parts(whole_plan: PlanContent) -> Iterator[Part]:
     for post in whole_plan.command_posts:
         lines = [post.name_and_address, whole_plan.sheets.describe_exposure(post)]
         posts.append((capfirst(post.get_variety_display()), "\n".join(filter(None, lines))))
-    if posts:
-        yield Part(_("Where to go"), blocks=[Boxes([posts])])
+    boxes = [Boxes([posts])] if posts else []
+    shelters = list(iter_exposed_shelters(whole_plan.sheets))
+    if boxes or shelters:
+        yield Part(_("Where to go"), blocks=[*boxes, *shelters])
 
 
 def list_number_parts(whole_plan: PlanContent) -> Iterator[Part]:

@@ -3,31 +3,45 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from boucle.before.plans import registry
 from boucle.before.plans.cards import engine as cards_engine
 from boucle.before.plans.printing import annexes, parts
 from boucle.before.plans.printing.content import PlanContent
 from boucle.before.plans.printing.packs import PackTask, RolePack
 from boucle.before.plans.sheets import blocks as sheets_blocks
+from boucle.before.plans.templatetags.plans_active import after_start
+from boucle.foundation.core.text import fold
 from boucle.foundation.documents.blocks import Block, Card, Markdown, Part, Prose, Table
 
 FIRST_HOUR = 60  # minutes
+
+
+class TaskRow(NamedTuple):
+    section: str
+    task: str
+    when: str
+    minutes: int | None
 
 
 def list_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
     yield from annexes.list_meeting_parts(whole_plan)
     yield Part("", blocks=list(_iter_cards(pack)))
     yield Part(_("Whom to call"), facts=_("In danger? Call 112."), blocks=[_build_calls(whole_plan, pack)])
-    first = [each for each in pack.tasks if each.measure.minutes is not None and each.measure.minutes <= FIRST_HOUR]
+    tasks = [*map(_describe_task, pack.tasks), *_iter_study_tasks(whole_plan, pack)]
+    first = [each for each in tasks if each.minutes is not None and each.minutes <= FIRST_HOUR]
     if first:
         yield Part(_("Your first hour, by risk"), blocks=[_build_tasks(first)])
-    if later := [each for each in pack.tasks if each not in first]:
+    if later := [each for each in tasks if each not in first]:
         yield Part(_("Later tasks") if first else _("Tasks"), blocks=[_build_tasks(later)])
     if whole_plan.is_staff:
         yield from parts.list_site_parts(pack.sites)
+    if homes := list(sheets_blocks.iter_vulnerable_homes(whole_plan.sheets)):
+        yield Part("", blocks=homes)
     if pack.messages:
         yield Part(_("Message templates"), blocks=list(parts.list_message_blocks(pack.messages)))
     if pack.lists:
@@ -47,11 +61,23 @@ def _iter_ground(whole_plan: PlanContent) -> Iterator[Part]:
         yield Part(_("Map and hazard zones"), blocks=drawn, is_unbroken=True)
 
 
-def _build_tasks(tasks: Sequence[PackTask]) -> Table:
-    rows = [
-        (str(task.numbered.section), parts.format_measure(task.measure), parts.format_timing(task.measure))
-        for task in tasks
-    ]
+def _describe_task(task: PackTask) -> TaskRow:
+    measure = task.measure
+    return TaskRow(
+        str(task.numbered.section), parts.format_measure(measure), parts.format_timing(measure), measure.minutes
+    )
+
+
+def _iter_study_tasks(whole_plan: PlanContent, pack: RolePack) -> Iterator[TaskRow]:
+    """The power cut test names sites, so the public's pack lacks its tasks."""
+    study = registry.find_power_cut_study(whole_plan.plan.territory) if whole_plan.is_staff else None
+    for action in study.actions if study else ():
+        if fold(action.role) == fold(pack.replaced or pack.role):
+            yield TaskRow(_("Power cut test"), action.title, after_start(action.minutes), action.minutes)
+
+
+def _build_tasks(tasks: Sequence[TaskRow]) -> Table:
+    rows = [(each.section, each.task, each.when) for each in tasks]
     return Table("", (_("Section"), _("Task"), _("When")), rows, is_ticked=True, widths=(5, 12, 5))
 
 

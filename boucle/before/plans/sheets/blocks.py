@@ -21,6 +21,7 @@ from boucle.foundation.situations.enums import Hazard
 
 MAX_STREETS = 40  # the least exposed of a longer list are only counted
 MAX_PLACES = 30
+MAX_FALLBACKS = 3
 
 
 def iter_summary(sheet: Sheet, *, is_staff: bool) -> Iterator[Block]:
@@ -43,10 +44,10 @@ def iter_details(sheets: Sheets, sheet: Sheet, *, has_instructions: bool = True)
         steps = [Markdown(escape_markdown(str(each))) for each in advice.steps]
         yield Card(_("Instructions to residents"), "", "", steps, advice.icon)
     if sheet.hazard in LOCAL_HAZARDS and not sheet.exposures:
-        yield Paragraph(_("No zone is mapped for this risk. Any address may be exposed."))
+        yield Paragraph(_("No zone is shown for this risk. Any address may be exposed."))
     if sheets.is_staff:
         yield from _iter_places(sheets, sheet)
-        yield from iter_sectors(sheets, sheet.sectors)
+        yield from iter_sectors(sheets, sheet.sectors, sheet.hazard)
         yield from (_build_exposure(each) for each in sheet.exposures)
     if sheets.is_staff and sheet.hazard == Hazard.SHEDDING and (study := registry.find_power_cut_study(sheets.town)):
         yield from study.blocks
@@ -62,20 +63,39 @@ def iter_map(sheets: Sheets, exposures: Sequence[census.Exposure]) -> Iterator[B
         yield Paragraph(" · ".join(f"({mark})\u00a0{name}" for mark, name, _kind in drawn.legend), "note")
 
 
-def iter_sectors(sheets: Sheets, sectors: Sequence[Sector]) -> Iterator[Table]:
+def iter_vulnerable_homes(sheets: Sheets) -> Iterator[Paragraph]:
+    """Say where their list is, on a sheet that leaves them out."""
+    homes = sheets.census.vulnerable_homes if sheets.is_staff else []
+    if count := sum(each.people or 1 for each in homes):
+        yield Paragraph(f"{census.format_vulnerable(count)}. {_('See the full plan’s list of sensitive sites.')}")
+
+
+def iter_exposed_shelters(sheets: Sheets) -> Iterator[Table]:
+    """Yield the shelters that a hazard zone holds, each with those that are surely outside that hazard's zones."""
+    rows = []
+    for shelter in sheets.shelters[:MAX_PLACES]:
+        for sheet in (each for each in sheets.all if census.judge(shelter, each.exposures).zone):
+            others = [each.name for each in sheets.shelters if census.judge(each, sheet.exposures).is_safe]
+            warning = census.judge(shelter, sheet.exposures).warning
+            rows.append((shelter.name, warning, ", ".join(others[:MAX_FALLBACKS]) or _("None is recorded")))
+    if rows:
+        yield Table("", (_("Shelter"), _("Exposed"), _("Use instead")), rows)
+
+
+def iter_sectors(sheets: Sheets, sectors: Sequence[Sector], hazard: str = "") -> Iterator[Table]:
+    """With a `hazard`, a shelter is marked only for its zones."""
     if not sectors:
         return
     head = (_("Sector"), _("Assembly point and route"), _("Transport"), _("Shelter"))
-    yield Table(
-        _("Evacuation sectors"), head, [_build_sector_row(sheets, each) for each in sectors], widths=(3, 3, 2, 2)
-    )
+    rows = [_build_sector_row(sheets, each, hazard or each.hazard) for each in sectors]
+    yield Table(_("Evacuation sectors"), head, rows, widths=(3, 3, 2, 2))
 
 
-def _build_sector_row(sheets: Sheets, sector: Sector) -> tuple[str, ...]:
+def _build_sector_row(sheets: Sheets, sector: Sector, hazard: str) -> tuple[str, ...]:
     area = sector.area_name or _("No area")
     shelter = []
     if refuge := sector.refuge:
-        exposures = [each for each in sheets.exposures if sector.hazard in ("", each.zone.hazard)]
+        exposures = [each for each in sheets.exposures if hazard in ("", each.zone.hazard)]
         verdict = census.judge(refuge, exposures)
         shelter = [refuge.name, refuge.address, verdict.warning if verdict.zone else ""]
     cells = (dict.fromkeys([sector.name, area]), [sector.assembly_point, sector.route], [sector.transport], shelter)
@@ -118,6 +138,8 @@ def _build_exposure(exposure: census.Exposure) -> Table:
         (capfirst(exposure.describe_places()), ", ".join(map(_name_exposed, exposure.places))),
         (capfirst(exposure.describe_residents()), ""),
     ]
+    if homes := exposure.describe_vulnerable_homes():
+        rows.insert(-1, (homes, _("See the full plan’s list of sensitive sites.")))
     return Table(exposure.zone.name, (_("Exposed"), _("Details")), rows, widths=(1, 2))
 
 

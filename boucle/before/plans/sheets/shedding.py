@@ -2,12 +2,13 @@
 
 from django.utils.translation import gettext as _
 
+from boucle.before.plans.sheets.blocks import iter_vulnerable_homes
 from boucle.before.plans.sheets.queries import Sheets
 from boucle.before.town.enums import StakeType
 from boucle.before.town.models import Site
 from boucle.foundation.documents.blocks import Block, Part, Table
 
-WARNED_FIRST = (StakeType.CARE, StakeType.HOSPITAL, StakeType.SCHOOL, StakeType.FARM, StakeType.NETWORK)
+WARNED_FIRST = (StakeType.CARE, StakeType.HOSPITAL, StakeType.SCHOOL, StakeType.CAMP, StakeType.FARM, StakeType.NETWORK)
 MAX_SITES = 60
 
 
@@ -26,6 +27,7 @@ def build_part(sheets: Sheets) -> Part:
     sites = [each for each in sheets.census.places if isinstance(each, Site) and each.variety in WARNED_FIRST]
     if rows := [(each.name, each.address, each.need) for each in sites[:MAX_SITES]]:
         blocks.append(Table(_("Sites to warn"), (_("Site"), _("Address"), _("Priority needs")), rows, is_ticked=True))
+    blocks += iter_vulnerable_homes(sheets)
     return Part(_("The day before an announced load shedding"), blocks=blocks, begins_page=True)
 
 

@@ -33,6 +33,12 @@ class Census:
         return [*Site.objects.filter(**inside).exclude(variety=StakeType.VULNERABLE), *Refuge.objects.filter(**inside)]
 
     @cached_property
+    def vulnerable_homes(self) -> list[Site]:
+        """The plan's own rows about vulnerable people. They may name them, so they are only ever counted."""
+        counted = select_granting_ids([self.territory.pk], GroupAccess.FIGURES)
+        return list(Site.objects.filter(town__in=counted, is_retired=False, variety=StakeType.VULNERABLE))
+
+    @cached_property
     def residents(self) -> dict[int, Address]:
         """The home of each registered person, by id."""
         counted = set(select_granting_ids([self.territory.pk], GroupAccess.FIGURES))
@@ -85,6 +91,13 @@ class Exposure:
         found = ngettext("%(count)d registered person", "%(count)d registered people", count) % {"count": count}
         return _add_doubts(found, len(self.doubtful_ids)) if self.census.residents else _("the register is empty")
 
+    def describe_vulnerable_homes(self) -> str:
+        """Return "" if the plan lists nobody whom the zone may hold."""
+        people = Counter[bool | None]()
+        for home in self.census.vulnerable_homes:
+            people[self.area.contains(home.location)] += home.people or 1
+        return _add_doubts(format_vulnerable(people[True]), people[None]) if people[True] or people[None] else ""
+
     def list_streets(self) -> list[str]:
         return [f"{name} ({count})" for name, count in self.streets.most_common()]
 
@@ -110,6 +123,11 @@ def judge(place: Site | Refuge, exposures: Iterable[Exposure]) -> Verdict:
     verdicts = [(each.zone, each.area.contains(place.location)) for each in exposures]
     zone = next((zone for zone, verdict in verdicts if verdict), None)
     return Verdict(zone, zone is None and any(verdict is None for _zone, verdict in verdicts))
+
+
+def format_vulnerable(count: int) -> str:
+    message = ngettext("%(count)d vulnerable person at home", "%(count)d vulnerable people at home", count)
+    return message % {"count": count}
 
 
 def _add_doubts(found: str, count: int) -> str:

@@ -54,7 +54,10 @@ def describe_unmapped(town: Territory, zones: Sequence[HazardZone]) -> str:
     limit = draw_limit(town) if zones else None
     zones = [zone for zone in zones if touches(zone.geometry, limit)]
     unmapped = (recorded | official) - {zone.hazard for zone in zones}
-    if names := ", ".join(str(hazard.label) for hazard in LOCAL_HAZARDS if hazard in unmapped):
+    names = ", ".join(str(hazard.label) for hazard in LOCAL_HAZARDS if hazard in unmapped)
+    if names and select_zones(town, is_staff=True).filter(hazard__in=unmapped, is_public=False).exists():
+        return _("Not shown here: %(hazards)s. Any address may be exposed.") % {"hazards": names}
+    if names:
         return _("Not mapped: %(hazards)s. Any address may be exposed.") % {"hazards": names}
     return "" if zones else _("No hazard zone is mapped. Any address may be exposed.")
 

@@ -102,6 +102,8 @@ def format_value(entry: Entry, name: str) -> str:
         return _("yes") if value else ""
     if isinstance(value, list):
         return "\n".join(map(str, value))
+    if isinstance(value, float) and value.is_integer():
+        value = int(value)
     return str(formats.localize(value)) if isinstance(value, int | float) else str(value)
 
 

@@ -67,9 +67,15 @@ class SectorForm(StreetRowsMixin, forms.Form):
         known = self.initial.get("stretches", ())
         streets = self.read_rows(data.get("streets", ""), limits=(), known=known) if has_streets else []
         data["stretches"] = [each.serialize() for each in streets]
-        if not self.errors and queries.holds_its_shelter(Sector(town=self.address_territory, **self.get_values())):
-            self.add_error("refuge", _("%(name)s is inside this area. Choose another.") % {"name": data["refuge"]})
+        if not self.errors:
+            self._check_shelter(Sector(town=self.address_territory, **self.get_values()))
         return data
+
+    def _check_shelter(self, sector: Sector) -> None:
+        if queries.holds_its_shelter(sector):
+            self.add_error("refuge", _("%(name)s is inside this area. Choose another.") % {"name": sector.refuge})
+        elif warning := queries.describe_exposed_shelter(sector):
+            self.add_error("refuge", warning)
 
     def get_values(self) -> dict[str, Any]:
         return {name: self.cleaned_data[name] for name in SAVED}

@@ -50,6 +50,13 @@ def build_area(sector: Sector) -> Area | None:
     return Area(sector.town, tuple(sector.list_stretches())) if sector.stretches else None
 
 
+def describe_exposed_shelter(sector: Sector) -> str:
+    """Return the warning of a shelter that lies in a zone of the sector's own hazard, or ""."""
+    zones = [each for each in list_zones(sector.town, is_staff=True) if each.hazard == sector.hazard]
+    verdict = census.judge(sector.refuge, census.list_exposures(sector.town, zones)) if sector.refuge else None
+    return verdict.warning if verdict and verdict.zone else ""
+
+
 def holds_its_shelter(sector: Sector) -> bool:
     area = build_area(sector)
     return bool(area and sector.refuge and area.contains(sector.refuge.location))

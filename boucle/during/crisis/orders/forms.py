@@ -69,12 +69,12 @@ class OrderForm(AlertForm):
         self.set_choices("shelter", self.list_shelter_choices(warnings))
         self.fields["shelter"].is_conditional = True  # type: ignore[attr-defined]  # hides “optional”
         if refuge_id := self.initial.get("refuge_id"):
-            self.choose_refuge(refuge_id)
+            self.choose_refuge(refuge_id, warnings)
 
-    def choose_refuge(self, refuge_id: int) -> None:
-        """Preselect a shelter of the town, open or not. One that is full or under an order is not on offer."""
+    def choose_refuge(self, refuge_id: int, warnings: dict[Shelter | Refuge, str]) -> None:
+        """Preselect a shelter of the town, open or not. Never one that is full, exposed or under an order."""
         for key, each in self.shelters.items():
-            if refuge_id == (each.pk if isinstance(each, Refuge) else each.refuge_id):
+            if refuge_id == (each.pk if isinstance(each, Refuge) else each.refuge_id) and not warnings[each]:
                 self.initial["shelter"] = key
 
     @property

@@ -69,10 +69,16 @@ def give_order(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
         initial["hazard_zone"] = prepared[0]
     offered = sectors.list_offered(ctx.room)
     sector = next((each for each in offered if str(each.pk) == request.GET.get("sector")), None)
+    is_filling = sector is not None and "sector" in request.POST
+    if sector:
+        initial |= sectors.build_initial(sector, ctx.room)
+    if is_filling:
+        initial |= sectors.read_typed(request.POST, offered)
     return _order_page(
         request,
         ctx,
-        initial=initial | sectors.build_initial(sector, ctx.room) if sector else initial,
+        initial=initial,
+        form=OrderForm(initial=initial, room=ctx.room) if is_filling else OrderForm,
         sectors=offered,
         sector=sector,
         save=lambda data: publication.create_alert(room=ctx.room, user=ctx.user, draft=data["draft"]),
@@ -187,7 +193,7 @@ def _order_page(
 ) -> HttpResponse:
     return form_pages.form_page(
         request,
-        OrderForm,
+        options.pop("form", OrderForm),
         title=_("Widen or change the order") if zone else _("Evacuate or shelter in place"),
         form_options={"initial": initial, "room": ctx.room, "zone": zone},
         next_url=lambda alert: reverse("crisis:alert", args=[ctx.room.pk, alert.pk]),

@@ -39,7 +39,7 @@ HEMISPHERE_BEFORE = re.compile(rf"\b([NSEOW])\s*{ANGLE}")
 
 def parse_point(value: str) -> tuple[float, float] | None:
     line = " ".join(value[:MAX_INPUT_LENGTH].split())
-    return _parse_map_url(line) or _parse_decimal_pair(line) or _parse_dms(line)
+    return _parse_map_url(line) or _parse_decimal_pair(line.strip("[] ")) or _parse_dms(line)
 
 
 def _parse_map_url(line: str) -> tuple[float, float] | None:

@@ -43,7 +43,7 @@ def pending_note_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 def comment_section(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Comment on a section, for the crisis staff only."""
     section = views.get_readable_section(request, reference)
-    rules.check_staff(section.plan, request.user)
+    rules.check_comment(section.plan, request.user)
     layout.set_page_territory(request, section.plan.territory)
     url = reverse("plans:section", args=[reference])
     return form_pages.form_page(

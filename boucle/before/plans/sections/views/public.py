@@ -140,6 +140,7 @@ def _build_section_context(request: HttpRequest, section: Section, *, is_staff: 
         "versions": versions,
         "change": tree.find_last_change(versions),
         "measures": list(section.measures.filter(is_retired=False, card=None)),
+        "can_comment": rules.can_comment(section.plan, request.user),
         "notes": (notes := notes_queries.list_section_notes(section, is_staff=is_staff)),
         "taken": (taken := notes_queries.list_notes_accepted_into(section, is_staff=is_staff)),
         "learnt": (learnt := registry.list_past_lessons(registry.LessonQuery([section.pk]))),
