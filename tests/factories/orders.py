@@ -8,7 +8,7 @@ from boucle.during.crisis.models import PublicAlert
 from tests.html_forms import list_forms, submit
 
 
-def _find_alert(response):
+def find_alert(response):
     """Return the alert to which a form leads, or the page if it leads elsewhere or was refused."""
     arguments = resolve(urlsplit(response.url).path).kwargs if response.status_code == 302 else {}
     return PublicAlert.objects.get(pk=arguments["alert_id"]) if "alert_id" in arguments else response
@@ -21,7 +21,7 @@ def draft_order(client, room, *, zone=None, route="give_order", **fields):
     )
     defaults = {} if zone else {"event": "fire", "to": "streets"}
     answers = {name: fields.pop(name) for name in list(fields) if name.startswith("street_")}
-    return _find_alert(submit_area(client, client.get(url), answers=answers, **defaults | fields))
+    return find_alert(submit_area(client, client.get(url), answers=answers, **defaults | fields))
 
 
 def submit_area(client, page, /, *, answers=None, **fields):
@@ -53,7 +53,7 @@ def give_order(client, room, **fields):
 def draft_return(client, zone, streets=None, **fields):
     url = reverse("crisis:end_order", args=[zone.room_id, zone.pk])
     fields |= {"streets": streets} if streets else {}
-    return _find_alert(submit(client, client.get(url), url, **fields))
+    return find_alert(submit(client, client.get(url), url, **fields))
 
 
 def order_return(client, zone, streets=None):

@@ -149,7 +149,7 @@ class Crawl:
         self.opened.update(routes.find_route(url)[0] for url in seen)
         for exchange in chain([answer] if answer else [], self._open_each(client, waiting)):
             offers += self._list_offers(client, exchange)
-            for url in _list_links(exchange):
+            for url in list_links(exchange):
                 if url not in seen and (exchange.location or is_worth_opening(url)):
                     seen.add(url)
                     self.opened[routes.find_route(url)[0]] += 1
@@ -241,7 +241,7 @@ def _undone(client):
     stored_settings.apply(stored_settings.load())
 
 
-def _list_links(exchange):
+def list_links(exchange):
     if exchange.location:
         found = [exchange.location]
     elif exchange.page is None or exchange.status >= 400:

@@ -2,6 +2,7 @@
 
 import io
 import zipfile
+from datetime import date
 from types import SimpleNamespace
 from typing import Any
 
@@ -12,6 +13,7 @@ from django.urls import reverse
 from boucle.before.plans import actions
 from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.activation.open_items import list_kinds
+from boucle.before.plans.adoption import approvals
 from boucle.before.plans.entries import presets, types
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.interview import model_text
@@ -39,6 +41,7 @@ from tests.before.plans.interview_helpers import answer, get_verdicts
 from tests.factories import accounts, groups, plan_active, plan_entries, plan_law, plans
 from tests.factories.groups import Hosting, Town
 from tests.factories.plan_pages import client_for
+from tests.html_forms import submit
 from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
@@ -293,3 +296,13 @@ def test_the_group_and_its_communes_read_each_others_duty_lines(site, pics) -> N
     client, slug = client_for(site.bron.lead), site.bron.place.slug
     assert "tel:0465710000" in client.get(reverse("town:list", args=[slug, "directory"])).text
     assert "neighbours-public_phone" not in client.get(f"/t/{slug}/plans/interview/?step=contacts").text
+
+
+def test_each_mayors_order_has_its_own_date_and_the_tables_say_whom_they_cover(site: Hosting, pics: Plan) -> None:
+    client, page = client_for(site.group.lead), reverse("plans:law_mayors", args=[pics.slug])
+    record(site.bron, Content.DIRECTORY, KEYHOLDER, function="Maire", rank=1)
+    set_access(site.bron, GroupAccess.NAMES)
+    assert submit(client, page, page, **{f"commune_{site.bron.place.code}": "2026-05-04"}).status_code == 302
+    assert [each.on for each in approvals.list_approvals(pics) if each.on] == [date(2026, 5, 4)]
+    printed = read_docx(client, pics)
+    assert all(words in printed for words in ("4 mai 2026", "2 communes sur 7", "Zoé Secrète"))

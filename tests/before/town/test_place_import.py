@@ -1,15 +1,23 @@
-"""Public lists of halls: namesakes, and rows of other communes."""
+"""Public lists of halls: namesakes, rows and zones of other communes, and columns that mislead."""
+
+import json
 
 import pytest
+import shapely
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from boucle.before.town.models import Refuge
+from boucle.before.town.models import HazardZone, Refuge, Site
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories import data
 from boucle.foundation.territories.models import Territory
 from tests import import_pages, scenes
+from tests.conftest import SHARED
 from tests.factories import accounts
+from tests.html_forms import submit
 
+CASES = SHARED / "data/cases/round7/reports"
 HEADER = "nom;installation;latitude;longitude;places"
 HALLS = [
     "Gymnase;Collège des Rives;46.1510;5.6010;10",
@@ -121,3 +129,38 @@ def test_the_registers_file_of_mayors_needs_no_function(upload):
         "Nom de l'élu;Prénom de l'élu;Date de début de la fonction", "VASSEUR;Odile;2026-03-23", content="directory"
     )
     assert "Maire" in str(row)
+
+
+@pytest.mark.shared
+def test_an_identifier_or_a_former_number_is_not_a_phone(upload):
+    upload(*(CASES / "care-homes.csv").read_text(encoding="utf-8").splitlines(), content="stakes")
+    upload(*(CASES / "contacts.csv").read_text(encoding="utf-8").splitlines(), content="directory")
+    stored = "".join(Contact.objects.values_list("phone", flat=True)).replace(" ", "")
+    assert "465710001" in stored and "639985309" in stored
+    assert "0109990" not in stored and "639985301" not in stored
+
+
+def test_a_company_number_is_not_a_phone(upload):
+    upload("Nom;N° d'entreprise;Adresse", "Home du Parc;0478.123.456;2 rue du Four", content="stakes")
+    assert Site.objects.get().contact is None
+
+
+def test_coordinates_are_not_an_address(upload):
+    upload("nom;Nom de la voie;location", "Halle du Lavoir;rue du Lavoir;[ 46.16 , 5.6122]")
+    assert list_halls("address", "lat", "lon") == [("rue du Lavoir", 46.16, 5.6122)]
+
+
+@pytest.mark.shared
+def test_a_zone_of_another_commune_is_refused(client, nantua):
+    client.force_login(accounts.coordinator(nantua))
+    far = SimpleUploadedFile("far-zone.geojson", (CASES / "far-zone.geojson").read_bytes())
+    page = submit(client, reverse("town:zones", args=[nantua.slug]), name="Crue", hazard="flood", file=far)
+    assert "ne touche pas Nantua" in page.text and not HazardZone.objects.exists()
+
+
+def test_a_departments_zone_is_cut_to_the_commune(client, nantua):
+    client.force_login(accounts.coordinator(nantua))
+    wide = SimpleUploadedFile("zone.geojson", json.dumps(shapely.box(4.8, 45.7, 6.1, 46.5).__geo_interface__).encode())
+    submit(client, reverse("town:zones", args=[nantua.slug]), name="Feu", hazard="fire", file=wide)
+    kept = shapely.geometry.shape(HazardZone.objects.get().geometry)
+    assert kept.contains(shapely.Point(5.61, 46.155)) and not kept.contains(shapely.Point(5.688, 45.759))

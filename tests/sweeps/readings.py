@@ -1,0 +1,51 @@
+"""Read every page and document that somebody can reach, as text."""
+
+import io
+import zipfile
+from collections import Counter, defaultdict, deque
+from html import unescape
+
+import pypdf
+
+from tests.sweeps import routes
+from tests.sweeps.crawl import list_links
+from tests.sweeps.exchanges import Exchange
+
+PAGES_PER_ROUTE = 30  # a plan has fewer sections
+
+
+def read_site(client, urls, namespaces=None):
+    """Return the text of each route. Without `namespaces`, follow every link."""
+    waiting, seen, opened = deque(urls), set(urls), Counter()
+    texts = defaultdict(str)
+    while waiting:
+        url = waiting.popleft()
+        exchange = Exchange(url, client.get(url))
+        texts[routes.find_route(url)[0]] += read_text(exchange.response)
+        for link in (each for each in list_links(exchange) if each not in seen):
+            route = routes.find_route(link)[0]
+            is_wanted = namespaces is None or route.partition(":")[0] in namespaces or route in namespaces
+            if is_wanted and opened[route] < PAGES_PER_ROUTE:
+                opened[route] += 1
+                seen.add(link)
+                waiting.append(link)
+    return texts
+
+
+def read_text(response):
+    content = b"".join(response.streaming_content) if response.streaming else response.content
+    if content.startswith(b"%PDF"):
+        return squeeze(" ".join(page.extract_text() for page in pypdf.PdfReader(io.BytesIO(content)).pages))
+    if content.startswith(b"PK"):
+        with zipfile.ZipFile(io.BytesIO(content)) as archive:
+            content = b" ".join(archive.read(name) for name in archive.namelist() if name.endswith(".xml"))
+    return squeeze(unescape(content.decode(errors="replace")))
+
+
+def squeeze(text):
+    """Remove spaces and capitals, which differ between a page and its print."""
+    return "".join(text.split()).lower()
+
+
+def list_showing(texts, words):
+    return {route for route, text in texts.items() if squeeze(words) in text}

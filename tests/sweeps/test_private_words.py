@@ -1,0 +1,51 @@
+"""What a form does not announce as public is in no public page, export or feed, and in no email's subject."""
+
+import pytest
+from django.core import mail
+from django.test import Client
+from django.urls import reverse
+
+from boucle.foundation.lifecycle import jobs
+from boucle.foundation.messages.jobs import send_all_due
+from tests.html_forms import submit
+from tests.sweeps.facts import Fact, Town
+from tests.sweeps.readings import list_showing, read_site, squeeze
+
+pytestmark = [pytest.mark.essential, pytest.mark.slow, pytest.mark.usefixtures("db", "gateway")]
+SAID_BY_AN_ORDER = {"an order names its shelter, and staff approve its words before it is sent": "refuges"}
+
+
+def comment_each_section(town):
+    for number, section in enumerate(town.plan.sections.all()):
+        page = reverse("plans:comment", args=[section.contribution.reference])
+        words = f"Zqcomment{number}x"
+        assert submit(town.client, page, page, text=words).status_code == 302
+        yield Fact(page, "comment", words, is_private=True)
+
+
+def read_public(town):
+    home = reverse("site:territory", args=[town.place.slug])
+    texts = read_site(Client(), ["/", home, reverse("plans:plan", args=[town.plan.slug]), "/sitemap.xml"])
+    while jobs.process_outbox():
+        pass
+    send_all_due()
+    return texts | {"subjects": squeeze(" ".join(each.subject for each in mail.outbox))}
+
+
+@pytest.mark.parametrize("is_open", [True, False])
+def test_no_private_word_reaches_the_public(is_open):
+    town = Town()
+    facts = [*town.type_facts(is_open=is_open), *comment_each_section(town)]
+    town.publish()
+    calm = read_public(town)
+    with town.flood():
+        flooded = read_public(town)
+    for_staff = read_site(town.client, [reverse("plans:plan", args=[town.plan.slug])], ("plans", "town"))
+    private = [fact for fact in facts if fact.is_private]
+    assert [fact for fact in private if not list_showing(for_staff, fact.value)] == []
+    leaks = {f"{fact.page} {fact.name}: {route}" for fact in private for route in list_showing(calm, fact.value)}
+    unsaid = [fact for fact in private if not any(each in fact.page for each in SAID_BY_AN_ORDER.values())]
+    leaks |= {f"{fact.page} {fact.name}: {route}" for fact in unsaid for route in list_showing(flooded, fact.value)}
+    assert sorted(leaks) == []
+    announced = [fact for fact in facts if fact.name in ("instructions", "assembly_point") and not fact.is_private]
+    assert announced and all(list_showing(flooded, fact.value) for fact in announced)
