@@ -296,3 +296,8 @@ def test_the_question_about_lookalikes_of_different_sizes_gives_each_answers_tot
     mentions.catch_up()
     page = read_main(fire.mayor.get(fire.url("party", fire.find("Ana Roy").pk)))
     assert page.get("button", "Réunir (3 en tout)") and page.get("button", "Distinguer (4 en tout)")
+
+
+def test_the_call_form_says_whose_note_it_asks_about(fire):
+    submit(fire.mayor, fire.url("party", fire.find("Paul Martin").pk), status="warned", note="Il ne respire plus")
+    assert "Paul Martin" in read_main(fire.mayor.get(fire.url("call"))).text
