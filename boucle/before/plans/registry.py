@@ -1,6 +1,6 @@
 """Registries through which other apps supply section panels, the power cut study and past lessons to the plan pages."""
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -34,6 +34,7 @@ class PowerCutStudy:
 
     blocks: Sequence[Block]
     actions: Sequence[StudyAction]
+    staff_texts: Mapping[int, str]  # today's text of the section that it wrote, by id, unless somebody edited it
 
 
 STUDY_FINDERS: list[Callable[[Territory], PowerCutStudy | None]] = []

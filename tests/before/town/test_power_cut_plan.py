@@ -63,3 +63,12 @@ def test_the_overview_says_what_stops_next_and_the_shelters_which_have_no_power(
     with clock.freeze(clock.now() + timedelta(hours=3)):
         assert "Les Tilleuls" in read_outlook()[2]
     assert "alimentation de secours" in studied.client.get(reverse("crisis:shelters", args=[crisis])).text.lower()
+
+
+def test_the_printed_text_of_the_study_follows_a_changed_record_like_its_chart(studied):
+    studied.edit("refuges", Refuge.objects.get(), hours_without_power="13")
+    studied.submit(reverse("dominos:power_cut", args=[studied.plan.slug]))
+    assert "13 h – Salle des fêtes" in read_paper(studied)
+    studied.edit("refuges", Refuge.objects.get(), hours_without_power="5")
+    printed = read_paper(studied)
+    assert "5 h – Salle des fêtes" in printed and "13 h" not in printed

@@ -1,6 +1,8 @@
 """A village's flood: its instructions, its sheet, its sectors and its exposed places, on paper and in the room."""
 
+import re
 from importlib import import_module
+from urllib.parse import urljoin
 
 import pytest
 from django.db import connection
@@ -13,18 +15,23 @@ from boucle.before.plans.models import Leaflet, Message
 from boucle.before.plans.notes.tasks.forms import TaskForm
 from boucle.before.plans.notes.tasks.queries import PlannedTask
 from boucle.before.town.models import Refuge, Risk, Sector, Site
+from boucle.during.crisis.alerts import initial_data
+from boucle.during.crisis.models import Room
+from boucle.during.mutual_aid.register import actions as register_actions
+from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
-from tests.before.plans.village_helpers import read_pdf
+from tests.before.plans.village_helpers import get, read_pdf
 from tests.before.town.conftest import ANSWERS, Village
 from tests.before.town.flood_village import INSIDE, draw_zone, read_paper, start
-from tests.factories import accounts, contributions, orders, plan_active, plans
+from tests.factories import accounts, contributions, lessons, orders, plan_active, plans
 from tests.html_forms import submit
 from tests.renamed_models import FormerApps
 from tests.roles import read_main
 
+PERSON = ("Léa Roux", "3 rue Basse", ("0639980077",))
 LEAVE = "Partez à pied vers la place Haute.\nNe restez pas à l’étage."
 
 
@@ -148,6 +155,51 @@ def test_a_sector_never_sends_people_into_its_hazards_zone(village):
     assert "En zone à risque" in village.submit(village.url("sector", Sector.objects.get().pk)).text
     order = submit(village.client, reverse("crisis:give_order", args=[start(village, "flood").situation_id]), "Le bas")
     assert order.context["form"].lacks_planned_shelter
+
+
+@pytest.mark.essential
+@pytest.mark.parametrize(("kind", "has_route"), [("evacuated", True), ("confined", False)])
+def test_only_an_evacuation_gives_the_sectors_route_even_once_it_is_edited(village, kind, has_route):
+    Sector.objects.create(town=village.place, name="Le bas", zone=draw_zone(village), route="Par la D14")
+    order = reverse("crisis:give_order", args=[start(village, "flood").situation_id])
+    draft = orders.find_alert(orders.submit_area(village.client, submit(village.client, order, "Le bas"), kind=kind))
+    edited = village.client.get(reverse("crisis:change_alert", args=[draft.room_id, draft.pk]))
+    assert (edited.context["form"]["route"].value() == "Par la D14") is has_route
+    draft = orders.find_alert(orders.submit_area(village.client, edited))
+    assert str(draft.texts).count("Par la D14") == has_route
+
+
+@pytest.mark.essential
+@pytest.mark.parametrize("words", ["Restez chez vous, volets fermés.", "Fermez le gaz.\nMontez à l’étage."])
+def test_an_evacuation_does_not_keep_a_prepared_message_that_says_to_stay(village, words):
+    rewrite(village, instructions=words)
+    zone, crisis = draw_zone(village), start(village, "flood").situation
+    key = initial_data.list_preset_messages(Room.objects.get_or_create(situation=crisis)[0])[0][0]
+    form = village.client.get(reverse("crisis:give_order", args=[crisis.pk]), {"ready": key})
+    page = orders.submit_area(village.client, form, kind="evacuated", to="hazard", hazard_zone=zone.pk)
+    assert page.status_code == 422 and {"headline", "steps"} & set(page.context["form"].errors)
+
+
+def test_a_pack_counts_the_register_and_the_print_page_leads_to_it(village):
+    register_actions.import_people(territory=village.place, user=village.user, people=[ListedPerson(*PERSON)])
+    assert "1 personne inscrite au registre. Leur liste" in read_paper(village, "staff/role.pdf?role=Maire")
+    assert reverse("mutual_aid:register", args=[village.place.slug]) in get(village.plan, "paper/").text
+
+
+def test_a_lesson_changes_a_risks_instructions(village):
+    lesson = lessons.lesson(territory=village.place, user=village.user)
+    tabs = read_main(village.client.get(f"/l/{lesson.contribution.reference}/plan/"))
+    choice = village.client.get(
+        urljoin(f"/l/{lesson.contribution.reference}/plan/", tabs.get("link", "un risque")["href"])
+    )
+    form = submit(village.client, choice, Risk.objects.get().label).url
+    village.submit(form, instructions=LEAVE)
+    assert Risk.objects.get().instructions == LEAVE
+
+
+def test_a_first_adoption_is_not_printed_as_a_revision(village):
+    village.submit(reverse("plans:adopt", args=[village.plan.slug]), on=clock.today().isoformat())
+    assert re.search("au moins tous les cinq ans à jour", read_paper(village))
 
 
 def test_the_room_gives_a_shelters_keyholder(village):

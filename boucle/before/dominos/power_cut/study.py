@@ -31,7 +31,9 @@ def find_study(town: Territory) -> PowerCutStudy | None:
     ]
     if rows := [(each.title, each.role, formatting.format_duration(each.minutes)) for each in actions]:
         blocks.append(Table(_("From the power cut test"), (_("Task"), _("Role"), _("When")), rows, is_ticked=True))
-    return PowerCutStudy(blocks, actions)
+    is_outdated = queries.get_section_state(test) == "outdated"
+    texts = {test.section_id: queries.format_staff_text(test)} if test.section_id and is_outdated else {}
+    return PowerCutStudy(blocks, actions, texts)
 
 
 def _iter_actions(town: Territory, result: queries.Result) -> Iterator[StudyAction]:

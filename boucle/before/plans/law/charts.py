@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
+from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import checklists
 from boucle.before.plans.law.engine import Coverage, Duty, EvaluatedChapter, Verdict, WaffleChart, WaffleRow
 from boucle.before.plans.law.regimes import Checklist
@@ -82,6 +83,8 @@ def format_duty_status(duty: Duty) -> str:
         return _("%(day)s, to be confirmed") % {"day": formatting.format_date(duty.proposed_on)}
     if duty.done_on is None:
         return pgettext("duty", "to do")
+    if duty.is_done and MilestoneType.REVISED in duty.point.proved_by:  # an adoption proves it, but is no revision
+        return _("up to date (version of %(day)s)") % {"day": formatting.format_date(duty.done_on)}
     message = _("to do again (last done on %(day)s)") if duty.is_due_again else _("done on %(day)s")
     return message % {"day": formatting.format_date(duty.done_on)}
 

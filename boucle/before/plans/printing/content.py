@@ -9,6 +9,7 @@ from functools import cached_property
 
 from django.utils import timezone
 
+from boucle.before.plans import registry
 from boucle.before.plans.activation.recipients import list_mayors
 from boucle.before.plans.copying.engine import CONTACT
 from boucle.before.plans.entries import pooled, types
@@ -166,7 +167,7 @@ def load_plan_content(plan: Plan, *, is_staff: bool, is_partner: bool = False) -
     pooling = pooled.map_sections(plan).items()
     tables = {pk: pooled.build_table(plan.territory, content, is_public=is_public) for pk, content in pooling}
     measures = _group_measures_by_section(visible)
-    texts = _get_latest_staff_texts(visible) if is_staff else {}
+    texts = _get_latest_staff_texts(visible) | _get_study_texts(plan) if is_staff else {}
     by_id = {section.pk: section for section in visible}
     places = sections_engine.number_sections(
         sections_engine.TreeRow(section.pk, section.parent_id, section.position) for section in sections
@@ -226,6 +227,12 @@ def _group_measures_by_section(sections: Sequence[Section]) -> defaultdict[int, 
     for measure in rows.order_by("position", "id"):
         measures[measure.section_id].append(measure)
     return measures
+
+
+def _get_study_texts(plan: Plan) -> dict[int, str]:
+    """The chart of a power cut is drawn from today's records, so its text must be too."""
+    study = registry.find_power_cut_study(plan.territory)
+    return dict(study.staff_texts) if study else {}
 
 
 def _get_latest_staff_texts(sections: Sequence[Section]) -> dict[int, str]:

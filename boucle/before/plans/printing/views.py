@@ -55,6 +55,7 @@ def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     context = {
         "plan": plan,
         "is_staff": is_staff,
+        "can_manage": rules.can_manage(plan, request.user),
         "shown_at": clock.now().isoformat() if is_staff and rules.can_record_printing(plan, request.user) else "",
         "whole_plan": whole_plan,
         "routes": "plans:staff_" if is_private else "plans:",

@@ -64,9 +64,13 @@ def iter_map(sheets: Sheets, exposures: Sequence[census.Exposure]) -> Iterator[B
 
 
 def iter_vulnerable_homes(sheets: Sheets) -> Iterator[Paragraph]:
-    """Say where their list is, on a sheet that leaves them out."""
-    homes = sheets.census.vulnerable_homes if sheets.is_staff else []
-    if count := sum(each.people or 1 for each in homes):
+    """Say where the lists of vulnerable people are, on a sheet that leaves them out."""
+    if not sheets.is_staff:
+        return
+    if registered := len(sheets.census.residents):
+        where = _("Their list is confidential: print it apart, and keep it with the plan.")
+        yield Paragraph(f"{census.format_registered(registered)}. {where}")
+    if count := sum(each.people or 1 for each in sheets.census.vulnerable_homes):
         yield Paragraph(f"{census.format_vulnerable(count)}. {_('See the full plan’s list of sensitive sites.')}")
 
 

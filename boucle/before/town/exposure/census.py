@@ -87,8 +87,7 @@ class Exposure:
         return _add_doubts(found, unlocated) if self.census.places else _("no place is recorded")
 
     def describe_residents(self) -> str:
-        count = len(self.resident_ids)
-        found = ngettext("%(count)d registered person", "%(count)d registered people", count) % {"count": count}
+        found = format_registered(len(self.resident_ids))
         return _add_doubts(found, len(self.doubtful_ids)) if self.census.residents else _("the register is empty")
 
     def describe_vulnerable_homes(self) -> str:
@@ -123,6 +122,10 @@ def judge(place: Site | Refuge, exposures: Iterable[Exposure]) -> Verdict:
     verdicts = [(each.zone, each.area.contains(place.location)) for each in exposures]
     zone = next((zone for zone, verdict in verdicts if verdict), None)
     return Verdict(zone, zone is None and any(verdict is None for _zone, verdict in verdicts))
+
+
+def format_registered(count: int) -> str:
+    return ngettext("%(count)d registered person", "%(count)d registered people", count) % {"count": count}
 
 
 def format_vulnerable(count: int) -> str:

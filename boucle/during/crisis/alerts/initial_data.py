@@ -20,6 +20,7 @@ from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert, Room, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.core.page_cache import cache_control
 from boucle.foundation.core.text import fold, tokenize
 from boucle.foundation.territories.models import Territory
@@ -107,6 +108,18 @@ def with_assembly_point(initial: dict[str, Any]) -> dict[str, Any]:
     points = (step.partition(": ")[2] for step in own.get("steps", ()) if step.startswith(prefixes))
     kept = {name: "\n".join(each for each in steps if not each.startswith(prefixes)) for name, steps in own.items()}
     return initial | kept | {"assembly_point": next(points, "")}
+
+
+def format_route(route: str) -> str:
+    return site_gettext("Route: %(route)s") % {"route": route}
+
+
+def with_route(initial: dict[str, Any]) -> dict[str, Any]:
+    """Move the route from an order's description to the field of its form."""
+    *others, last = initial.get("description", "").split("\n")
+    if not fold(last).startswith(fold(format_route("")).rstrip()):
+        return initial
+    return initial | {"description": "\n".join(others), "route": last.partition(":")[2].strip()}
 
 
 def list_preset_messages(room: Room) -> list[tuple[str, PresetMessage]]:

@@ -14,6 +14,7 @@ ORDERS = {
         r"\b(?:evacuez|evacuate|evacueer|ordre d.evacu\w+|(?:doi(?:t|vent)|devez) (?:etre )?evacue\w*"
         r"|evacuation (?:immediate|obligatoire|ordonnee|en cours)|leave (?:the area|your home)"
         r"|quittez (?:\w+ )?(?:l[ae]s?|votre|vos) (?:zone|secteur|quartier|lieu|logement|domicile|maison|habitation))"
+        r"|(?<!ne )\bpartez (?:vers|a pied|tout de suite|immediatement)"
         r"|^\W*evacuation (?:d[eu]s?\b|d\W|:)"
     ),
     SHELTER: re.compile(

@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.before.town.models import Refuge
-from boucle.during.crisis.alerts import proposals
+from boucle.during.crisis.alerts import initial_data, proposals
 from boucle.during.crisis.alerts.actions.publication import AlertDraft
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.forms import AlertForm
@@ -24,6 +24,7 @@ from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock, stored_labels
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.core.form_keys import FormKeyField
+from boucle.foundation.core.text import tokenize
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses.areas import Area
 from boucle.foundation.territories.addresses.values import Stretch
@@ -49,6 +50,7 @@ class OrderForm(AlertForm):
     )
     shelter = forms.ChoiceField(label=gettext_lazy("Shelter for evacuees"), required=False)
     assembly_point = LineField(label=gettext_lazy("Assembly point"), max_length=120, required=False)
+    route = LineField(label=gettext_lazy("Route"), max_length=500, required=False)
 
     def __init__(self, *args: Any, room: Room, zone: Zone | None = None, **options: Any) -> None:
         """`zone` is the order in force that the form changes."""
@@ -134,7 +136,17 @@ class OrderForm(AlertForm):
         data = self.cleaned_data
         if data.get("kind") and "event" in data and "ready" in data:
             self.add_order_step(data)
+            self.reject_opposite_words(data)
         return super().clean()
+
+    def reject_opposite_words(self, data: dict[str, Any]) -> None:
+        """A prepared message may have been written for the other kind of order. What staff typed is left to them."""
+        for name in ("headline", "steps"):
+            words = data.get(name, "")
+            is_prepared = tokenize(words) == tokenize(self.initial.get(name, ""))
+            ordered = responses.detect_responses([words]) if is_prepared and not self.zone else set()
+            if data["kind"] != ZoneKind.READY and OPPOSITE_RESPONSES[data["kind"]] in ordered:
+                self.add_error(name, _("An order cannot say both to leave and to stay inside."))
 
     def add_order_step(self, data: dict[str, Any]) -> None:
         response = responses.BY_KIND[data["kind"]]
@@ -205,8 +217,11 @@ class OrderForm(AlertForm):
 
     def build_text(self, language: str, headline: str, steps: str, description: str) -> dict[str, Any]:
         text = super().build_text(language, headline, steps, description)
-        if (point := self.cleaned_data["assembly_point"]) and self.cleaned_data["kind"] == ZoneKind.EVACUATED:
+        is_evacuation = self.cleaned_data["kind"] == ZoneKind.EVACUATED
+        if (point := self.cleaned_data["assembly_point"]) and is_evacuation:
             text["steps"].append(phrases.format_assembly_step(point, language))
+        if (route := self.cleaned_data["route"]) and is_evacuation and language == self.main[0]:
+            text["description"] = "\n".join(filter(None, [description, initial_data.format_route(route)]))
         if shelter := self.get_shelter():
             address = shelter.address
             if isinstance(shelter, Shelter):

@@ -1,6 +1,5 @@
 """Fill in an order from one of the town's evacuation sectors."""
 
-from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
@@ -12,9 +11,8 @@ from boucle.before.town.sectors.queries import select_usable
 from boucle.during.crisis.alerts import initial_data
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.orders.forms import OrderForm
-from boucle.foundation.core.languages import site_gettext
 
-SECTOR_FIELDS = ("to", "hazard_zone", "streets", "shelter", "assembly_point")
+SECTOR_FIELDS = ("to", "hazard_zone", "streets", "shelter", "assembly_point", "route")
 
 
 def list_offered(room: Room) -> list[Sector]:
@@ -31,22 +29,16 @@ def build_initial(sector: Sector, room: Room) -> dict[str, Any]:
         "hazard_zone": sector.zone_id,
         "stretches": sector.list_stretches(),
         "assembly_point": sector.assembly_point,
-        "description": _format_route(sector),
+        "route": sector.route,
         "refuge_id": sector.refuge_id,
     }
 
 
-def read_typed(posted: QueryDict, offered: Sequence[Sector]) -> dict[str, Any]:
+def read_typed(posted: QueryDict) -> dict[str, Any]:
     """Return what staff had entered before they chose a sector, apart from the area and where to go."""
     fields = {name: each for name, each in OrderForm.base_fields.items() if name not in SECTOR_FIELDS}
     typed = {}
     for name, field in fields.items():
         with suppress(ValidationError):
             typed[name] = field.to_python(field.widget.value_from_datadict(posted, {}, name))
-    if typed["description"] in [_format_route(each) for each in offered]:
-        del typed["description"]
     return {name: value for name, value in typed.items() if value not in (None, "")}
-
-
-def _format_route(sector: Sector) -> str:
-    return sector.route and site_gettext("Route: %(route)s") % {"route": sector.route}

@@ -73,7 +73,7 @@ def give_order(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     if sector:
         initial |= sectors.build_initial(sector, ctx.room)
     if is_filling:
-        initial |= sectors.read_typed(request.POST, offered)
+        initial |= sectors.read_typed(request.POST)
     return _order_page(
         request,
         ctx,
@@ -184,7 +184,7 @@ def _build_initial(initial: dict[str, Any], proposal: proposals.Proposal) -> dic
         shelter = f"shelter-{proposal.shelter_id}"
     steps = phrases.list_order_steps(initial["event"], responses.BY_KIND[proposal.kind])
     ready = [each for each in initial["ready"] if each not in steps]
-    initial = initial_data.with_assembly_point(initial)
+    initial = initial_data.with_route(initial_data.with_assembly_point(initial))
     return initial_data.without_shelters(initial) | {"kind": proposal.kind, "shelter": shelter, "ready": ready}
 
 

@@ -90,4 +90,8 @@ def note_question(context: template.Context) -> dict[str, Any]:
     """Ask the reader about the notes of their own calls that may describe a danger."""
     situation = context["situation"]
     own = StatusUpdate.objects.filter(match_listed(situation, "case__"), user=context["user"], is_unread=True)
-    return {"notes": list(own.select_related("case")[:MAX_QUESTIONS]), "is_call": True, **{name: context[name] for name in PAGE_NAMES}}
+    return {
+        "notes": list(own.select_related("case")[:MAX_QUESTIONS]),
+        "is_call": True,
+        **{name: context[name] for name in PAGE_NAMES},
+    }

@@ -1,4 +1,4 @@
-"""The pages on which a contact or a place is proposed, and on which the proposal is carried out."""
+"""The pages on which a change to a contact, a place or a risk is proposed, and on which the proposal is carried out."""
 
 from collections.abc import Callable
 from typing import Any
@@ -25,7 +25,7 @@ from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.models import Contribution
 
-CONTENTS = (Content.DIRECTORY, Content.STAKES, Content.REFUGES)
+CONTENTS = (Content.DIRECTORY, Content.STAKES, Content.REFUGES, Content.RISKS)
 
 
 class ChoiceForm(ButtonForm):
