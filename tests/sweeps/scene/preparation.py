@@ -14,10 +14,11 @@ from boucle.before.dominos.inventory.views import list_rules
 from boucle.before.dominos.models import Computed
 from boucle.before.dominos.runs import actions as runs_actions
 from boucle.before.plans.activation.actions import call_out
-from boucle.before.plans.models import Recipient
+from boucle.before.plans.models import Plan, Recipient
 from boucle.before.town.checks import queries as checks_queries
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Holder
+from boucle.demo import garon_valley
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -53,6 +54,11 @@ def sections():
     user, removed = plans.manager(plan), plans.section(plan).contribution
     lifecycle_actions.archive(contribution=removed, by=lifecycle_rules.Principal(user=user))
     yield Walk(user, [reverse("plans:section", args=[removed.reference]), reverse("plans:law_lists", args=[plan.slug])])
+
+
+def mayors_orders():
+    plan = Plan.objects.filter(regimes__code="pics").earliest("pk")
+    yield Walk(garon_valley.COORDINATOR.get_user(), [reverse("plans:law_mayors", args=[plan.slug])])
 
 
 def records():
@@ -140,6 +146,7 @@ def verified_contacts():
 PARTS = (
     notes,
     sections,
+    mayors_orders,
     records,
     verified_contacts,
     import_list,

@@ -13,11 +13,11 @@ from boucle.before.plans.adoption import approvals
 from boucle.before.plans.entries import pooled
 from boucle.before.plans.interview import imported, model_text
 from boucle.before.plans.interview.imported import ImportedPlan
-from boucle.before.plans.law import coverage
+from boucle.before.plans.law import coverage, seats
 from boucle.before.plans.law.engine import Verdict
 from boucle.before.plans.models import Message, Plan
 from boucle.before.plans.sections import state, tree
-from boucle.before.town.enums import MEETING_PLACES, Content
+from boucle.before.town.enums import MEETING_PLACES, Content, Discipline
 from boucle.before.town.exposure import census
 from boucle.before.town.exposure import queries as exposure_queries
 from boucle.before.town.models import Refuge, Risk
@@ -55,6 +55,7 @@ def list_record_gaps(plan: Plan) -> list[Gap]:
         *_iter_risk_gaps(plan),
         *_iter_sector_gaps(town),
         *_iter_shelter_gaps(town),
+        *_iter_seat_gaps(plan),
         *_iter_review_gaps(plan),
     ]
 
@@ -90,6 +91,21 @@ def _iter_shelter_gaps(town: Territory) -> Iterator[Gap]:
     if names := ", ".join(locked.values_list("name", flat=True)):
         url = reverse("town:list", args=[town.slug, Content.REFUGES.value])
         yield Gap(_("Shelter without a keyholder’s phone"), names, url, "phone")
+
+
+def _iter_seat_gaps(plan: Plan) -> Iterator[Gap]:
+    if not plan.regimes.filter(code=approvals.PGUI).exists():
+        return
+    url = reverse("plans:interview", args=[plan.territory.slug])
+    if vacant := [str(Discipline(key).label) for key, member in seats.find_members(plan).items() if member is None]:
+        yield Gap(_("No member of the security cell"), ", ".join(vacant), f"{url}?step=roles", "users")
+    roles = dict.fromkeys(role for each in seats.list_missing_cards(plan).values() for role in each)
+    addable = {each["name"] for each in seats.load_model(plan).get("field_roles", {}).values()}
+    if added := [role for role in roles if role in addable]:
+        yield Gap(_("Action card that the questionnaire can add"), ", ".join(added), url, "list-checks")
+    if own := [role for role in roles if role not in addable]:
+        title = _("Action card missing, or silent on the phase and the 112 centre")
+        yield Gap(title, ", ".join(own), reverse("plans:plan", args=[plan.slug]), "list-checks")
 
 
 def _iter_review_gaps(plan: Plan) -> Iterator[Gap]:

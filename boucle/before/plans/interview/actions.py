@@ -57,6 +57,7 @@ def create_plans(*, territory: Territory, user: User) -> Plan:
     plan = draft.imported.plan or _create_plan(draft, draft.country, user)
     if draft.imported.is_drafted:
         _update_plan(draft, user)
+        _add_field_cards(draft, user)
     else:
         _add_model_sections(draft, plan, draft.country, user)
     if not model_text.writes_pics(territory):
@@ -89,6 +90,16 @@ def _update_plan(draft: Draft, user: User) -> None:
     own_ids = list(plan.sections.values_list("pk", flat=True))
     _add_scenarios(draft, plan, parent, [code for code in draft.hazards if code not in planned], user)
     plan.sections.exclude(pk__in=own_ids).update(is_model=True)
+
+
+def _add_field_cards(draft: Draft, user: User) -> None:
+    """Add the cards of the roles that are filled on the spot, which a plan of an earlier release lacks."""
+    names = {each["name"] for each in draft.country.get("field_roles", {}).values()}
+    rows = [row for row in draft.list_entries(Content.CARDS) if row["role"] in names]
+    section = next((each for each in draft.imported.sections if each.content == Content.CARDS), None)
+    if rows and section:
+        drafts = list(map(entries_editing.EntryDraft, rows))
+        entries_editing.add_entries(entry_set=SectionEntries(section), user=user, drafts=drafts)
 
 
 def _create_plan(draft: Draft, model: dict[str, Any], user: User) -> Plan:

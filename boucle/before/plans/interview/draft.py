@@ -75,7 +75,7 @@ class Draft:
         return any(risk.hazard not in self.hazards for risk in self.known_risks)
 
     def get_role(self, key: str) -> Row:
-        role = self.country["roles"][key]
+        role = model_text.list_roles(self.country)[key]
         return {"role": role["name"], "discipline": role.get("discipline", "")}
 
     def list_points(self, section: dict[str, Any]) -> list[str]:
@@ -128,7 +128,7 @@ class Draft:
         own = {card.role for card in self.imported.list_entries(Content.CARDS)}
         return [
             {"title": f"Fiche réflexe : {self.get_role(key)['role']}", "steps": steps, **self.get_role(key)}
-            for key, steps in self.shared["cards"].items()
+            for key, steps in (self.shared["cards"] | self.country.get("cards", {})).items()
             if self.get_role(key)["role"] not in own
         ]
 

@@ -19,6 +19,7 @@ from boucle.before.town.models import Role
 from boucle.before.town.records.actions import editing, locking
 from boucle.before.town.records.base_form import CONTACT_FIELDS
 from boucle.before.town.records.rows import Row, save_rows
+from boucle.before.town.records.sets import EntrySet
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.core.languages import site_gettext
@@ -148,6 +149,9 @@ class RolesForm(StepForm):
         "logistics": gettext_lazy("Closes roads and provides equipment."),
         "care": gettext_lazy("Opens shelters and calls vulnerable people."),
         "deputy": gettext_lazy("Is called when the mayor does not answer."),
+        "d1": gettext_lazy("Named by the rescue zone."),
+        "d2": gettext_lazy("Named by the federal health inspector."),
+        "d3": gettext_lazy("Named by the police zone."),
     }
 
     def __init__(self, data: Any, **options: Any) -> None:
@@ -168,7 +172,19 @@ class RolesForm(StepForm):
         member = {"function": site_gettext("Member of the crisis team")}
         other = Row("person", _("Member of the crisis team"), team, CONTACT_FIELDS, defaults=member)
         self.lists[_("Crisis team")] = [*self.roles.values(), *self.list_blanks(other, 2)]
+        if members := self._build_member_rows(team):
+            self.lists[_("Security cell and coordination committee")] = members
         self.names = queries.list_names(self.territory)
+
+    def _build_member_rows(self, team: EntrySet) -> list[Row]:
+        """They follow the town's own roles in the call order."""
+        rows = []
+        members = self.country.get("members", {})
+        for rank, (key, member) in enumerate(members.items(), start=len(self.country["roles"]) + 1):
+            fields = {"function": member["name"], "discipline": member["discipline"], "rank": rank}
+            entry = self.imported.find_role(key)
+            rows.append(Row(key, member["name"], team, CONTACT_FIELDS, entry, fields, self.hints[key]))
+        return rows
 
     def clean(self) -> None:
         deputy, director = (self.data.get(f"{key}-contact_name") for key in ("deputy", "director"))

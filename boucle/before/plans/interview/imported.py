@@ -140,7 +140,7 @@ class ImportedPlan:
         if key == "deputy":
             mayor = self.find_role("director")
             return next((each for each in self.directory if mayor and each.stands_in_for_id == mayor.pk), None)
-        name = self.country["roles"][key]["name"]
+        name = model_text.list_roles(self.country)[key]["name"]
         return next(
             (each for each in self.directory if not each.stands_in_for_id and is_role(each.function, name)), None
         )

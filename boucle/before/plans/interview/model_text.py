@@ -52,6 +52,11 @@ def _localize(value: Any, language: str) -> Any:
     return {key: _localize(each, language) for key, each in value.items()}
 
 
+def list_roles(model: dict[str, Any]) -> dict[str, Any]:
+    """Return, by key, the town's own roles and those that other services hold."""
+    return {**model["roles"], **model.get("members", {}), **model.get("field_roles", {})}
+
+
 def build_names(territory: Territory) -> dict[str, str]:
     return {"of_commune": prefix_with_de(territory.name), "group": territory.name}
 

@@ -15,7 +15,7 @@ from boucle.before.plans import queries
 from boucle.before.plans.entries import pooled, types
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.interview.imported import ImportedPlan
-from boucle.before.plans.law import charts, checklists, engine, regimes
+from boucle.before.plans.law import charts, checklists, engine, regimes, seats
 from boucle.before.plans.law.engine import Answer, Coverage, DatedMilestone, Verdict
 from boucle.before.plans.law.regimes import ChecklistDiff, Version
 from boucle.before.plans.models import Measure, Plan, Regime, Section, StaffText
@@ -150,6 +150,8 @@ def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> Claims:
                 claims.setdefault((regime, point.code, row.pk), (row, False))
         if row.tag_code:
             claims[row.tag_regime, row.tag_code, row.pk] = (row, row.tag_is_partial)
+    unmet = seats.list_unmet_points(plan)
+    claims = {key: (section, is_partial or key[1] in unmet) for key, (section, is_partial) in claims.items()}
     return _require_numbers(plan, claims)
 
 

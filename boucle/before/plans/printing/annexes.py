@@ -52,6 +52,8 @@ def list_chart_parts(whole_plan: PlanContent) -> Iterator[Part]:
         first, others = _split_first_warned(whole_plan, boxes)
         others += [("…", _("Others: see the directory"))] * (len(chain) > MAX_CHARTED)
         source = (_("An alert comes in"), _("112, the authorities or a witness"))
+        if own := calls.load_model(whole_plan).get("alert_source"):
+            source, first = tuple(own), [[box for row in first for box in row]]
         last = _("The mayors") if whole_plan.is_pics else _("Residents and sensitive sites")
         rows = [[source], *first, others, [(last, _("Alerted by the crisis team"))]]
         yield Part(_("Alert chart"), blocks=[Boxes([row for row in rows if row])])
@@ -98,10 +100,29 @@ def _build_discipline_box(
     tasks += [measure for each in whole_plan.sections for measure in each.measures]
     roles = dict.fromkeys(fold(task.role.strip()) for task in tasks if task.discipline == discipline)
     lines = [line for role in roles if role in role_boxes for line in role_boxes.pop(role)]
+    lines += _name_member(whole_plan, discipline, lines)
     if key := model["discipline_services"].get(discipline):
         listed = calls.list_services(whole_plan, [key])
         lines.append(str(listed[0].entry) if listed else model["services"][key])
     return capfirst(str(discipline.label)), "\n".join(filter(None, lines))
+
+
+def _name_member(whole_plan: PlanContent, discipline: Discipline, shown: list[str]) -> list[str]:
+    member = whole_plan.members.get(discipline)
+    return [member.contact.name] if member and member.contact and member.contact.name not in shown else []
+
+
+def list_committee_parts(whole_plan: PlanContent) -> Iterator[Part]:
+    """Yield who sits for each discipline, in the security cell and in the coordination committee."""
+    rows = []
+    for discipline, member in whole_plan.members.items():
+        person = parts.build_person(member) if member else None
+        cells = (person.name, "\n".join(person.phones)) if person else (_("Nobody is named"), "")
+        rows.append((str(Discipline(discipline).label), *cells))
+    if rows:
+        head = (_("Role or discipline"), pgettext("entry", "Name"), _("Phone"))
+        facts = _("With the mayor, who chairs them, and the planning coordinator.")
+        yield Part(_("Security cell and coordination committee"), facts=facts, blocks=[Table("", head, rows)])
 
 
 def list_map_parts(whole_plan: PlanContent) -> Iterator[Part]:

@@ -16,6 +16,7 @@ from boucle.before.plans.entries import pooled, types
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries.queries import EntryList
 from boucle.before.plans.interview import model_text
+from boucle.before.plans.law import seats
 from boucle.before.plans.models import Card, Measure, Plan, Section, StaffText
 from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.plans.sections import engine as sections_engine
@@ -110,6 +111,14 @@ class PlanContent:
             return []
         naming = set(select_granting_ids([self.plan.territory_id], GroupAccess.NAMES))
         return [each for each in list_mayors(self.plan) if each.town_id in naming]
+
+    @cached_property
+    def members(self) -> dict[str, entries_queries.EntryRow | None]:
+        """Who sits for each discipline of a Belgian plan, for a reader who may have their names."""
+        if not (self.is_staff and self.has_contacts):
+            return {}
+        rows = {row.entry: row for row in self.people}
+        return {key: rows.get(member) if member else None for key, member in seats.find_members(self.plan).items()}
 
     @cached_property
     def roles(self) -> list[str]:

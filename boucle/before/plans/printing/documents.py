@@ -43,6 +43,7 @@ def build_plan_document(whole_plan: PlanContent, *, has_forms: bool = True, has_
         *([introduction] if whole_plan.plan.introduction else []),
         *annexes.list_meeting_parts(whole_plan),
         *annexes.list_chart_parts(whole_plan),
+        *annexes.list_committee_parts(whole_plan),
         *annexes.list_number_parts(whole_plan),
         *groups.list_mayor_parts(whole_plan),
         *sections,
@@ -96,7 +97,10 @@ def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]
 
 
 def _describe_adoption(plan: Plan, adoption: Milestone) -> str:
-    state = ", ".join(filter(None, [summary.format_adoption(adoption), approvals.summarize(plan)]))
+    state = summary.format_adoption(adoption)
+    if plan.regimes.filter(code=approvals.PGUI).exists():
+        state = _("%(adoption)s by the municipal council") % {"adoption": state}
+    state = ", ".join(filter(None, [state, approvals.summarize(plan)]))
     is_changed = changes.count_changes(plan, changes.get_adoption_time(plan, adoption))
     is_changed = is_changed or pooled.has_changed_since(adoption)
     return _("%(adoption)s, updated since") % {"adoption": state} if is_changed else state
