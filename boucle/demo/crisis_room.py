@@ -11,7 +11,8 @@ from boucle.before.plans.models import Activation, Measure, Plan
 from boucle.demo import seed
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.alerts.subscribers.actions import subscriptions
-from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.enums import AlertChannel, CoordinationPhase
+from boucle.during.crisis.phases import actions as phases_actions
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import User
@@ -64,6 +65,14 @@ def seed_exercise(plan: Plan, coordinator: User) -> None:
         plays_alone=True,
     )
     _seed_shelter(activation, coordinator)
+    phases_actions.record_phase(
+        room=activation.situation.room,
+        user=coordinator,
+        phase=CoordinationPhase.COMMUNAL,
+        reason=content["name"],
+        at=None,
+        form_key=ids.uuid7(),
+    )
 
 
 def _seed_shelter(activation: Activation, coordinator: User) -> None:

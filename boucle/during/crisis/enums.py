@@ -202,3 +202,12 @@ class TransferOutcome(models.TextChoices):
 
 
 EMERGENCY_SERVICES = "112"  # the recipient of the log entry that passes a signal on
+
+
+class CoordinationPhase(models.TextChoices):
+    """Who coordinates a Belgian emergency (royal decree of 22 May 2019)."""
+
+    COMMUNAL = "communal", _("Communal phase")
+    PROVINCIAL = "provincial", _("Provincial phase")
+    FEDERAL = "federal", _("Federal phase")
+    LIFTED = "lifted", _("Phase lifted")

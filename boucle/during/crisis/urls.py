@@ -27,6 +27,7 @@ from boucle.during.crisis.people.views import (
     teams,
     unaccounted,
 )
+from boucle.during.crisis.phases import views as phases
 from boucle.during.crisis.reports.views import figures, readers, reports
 from boucle.during.crisis.shelters.views import register, shelters
 from boucle.during.crisis.signals.reporting.views import PAGES
@@ -180,6 +181,8 @@ patterns = [  # staff routes
     path("room/<int:number>/map/<int:zone_id>/change/", orders_views.change_order, name="change_order"),
     path("room/<int:number>/map/<int:zone_id>/end/", orders_views.end_order, name="end_order"),
     path("room/<int:number>/map/<int:zone_id>/evacuate/", orders_views.evacuate_now, name="evacuate_now"),
+    path("room/<int:number>/phase/", phases.change_phase, name="phase"),
+    path("room/<int:number>/phase/<int:line>.pdf", phases.download_phase_form, name="phase_form"),
     path("room/<int:number>/orders/", decrees.decree_list, name="orders"),
     path("room/<int:number>/orders/new/", decrees.create_decree, name="write_order"),
     path("room/<int:number>/orders/<int:pk>/", decrees.decree_detail, name="order"),

@@ -190,7 +190,7 @@ ON_LAPTOP = {
         "hosted_shelter hosted_shelter_offers hosted_shelter_settings import_entries join join_team line log map "
         "next_call offers party party_claim party_correct party_link party_note party_outside party_place "
         "party_request party_same "
-        "party_split party_team party_unlink pass_on people readers redact_line release_signal report_signal "
+        "party_split party_team party_unlink pass_on people phase readers redact_line release_signal report_signal "
         "resources restore_report retract_decision revise_report role round rule_out_danger send_report shelter "
         "shelter_link shelter_offers shelter_settings shelters sign_report sign_up signals sort_signal start "
         "subscribers subscription sync_entries take_signal tasks team_sheet transfer unaccounted unsubscribe_reports "

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from boucle.after.recovery.models import Visit
 from boucle.before.town.models import Refuge
-from boucle.demo import garon_valley, roles
+from boucle.demo import garon_valley, liege_basin, roles
 from boucle.demo.villeurbanne import context as villeurbanne
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
@@ -15,7 +15,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.group import actions as group_actions
 from boucle.during.crisis.log.actions import entries, submission
-from boucle.during.crisis.models import Notice, Room, Shelter, Transfer, Worsening
+from boucle.during.crisis.models import LogEntry, Notice, Room, Shelter, Transfer, Worsening
 from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.reports.actions import drafts, readers, signatures
@@ -149,6 +149,11 @@ def after_the_crisis():
     yield Walk(None, [reverse("crisis:doors", args=[team.pk, team.link_key])])
 
 
+def belgian_phase():
+    room = LogEntry.objects.exclude(phase="").get().room
+    yield Walk(liege_basin.COORDINATOR.get_user(), [reverse("crisis:phase", args=[room.pk])])
+
+
 def _get_group_room():
     return Room.objects.get(situation__territory=garon_valley.find_group()), garon_valley.COORDINATOR.get_user()
 
@@ -168,5 +173,6 @@ PARTS = (
     unread_emergency,
     lent_shelter,
     twice_started,
+    belgian_phase,
     after_the_crisis,
 )

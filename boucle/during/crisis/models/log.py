@@ -5,7 +5,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from boucle.during.crisis.enums import Channel, Direction, EntryKind, Priority
+from boucle.during.crisis.enums import Channel, CoordinationPhase, Direction, EntryKind, Priority
 from boucle.during.crisis.models.room import Room
 from boucle.during.crisis.models.signals import Signal
 from boucle.foundation.core import ids, viewer
@@ -36,6 +36,7 @@ class LogEntry(models.Model):
     signal = models.ForeignKey(Signal, models.PROTECT, null=True, blank=True, related_name="entries")
     # Whether its author was asked if somebody is in danger. It is open until answered. Null in older entries.
     is_danger_asked = models.BooleanField(null=True, editable=False)
+    phase = models.CharField(max_length=10, choices=CoordinationPhase.choices, blank=True, default="", db_default="")
     role = models.CharField(max_length=60, blank=True)  # the author's
     written_by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")  # null: system entry
 

@@ -11,6 +11,7 @@ from django.urls import reverse
 
 from boucle.during.crisis import queries, rules
 from boucle.during.crisis.models import Reader, SituationReport
+from boucle.during.crisis.phases.queries import describe_phase
 from boucle.during.crisis.reports import comparison, sections
 from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.reports.actions import readers
@@ -100,6 +101,7 @@ def _build_email_context(report: SituationReport) -> dict[str, object]:
         "place": situation.territory.name,
         "is_trial": queries.is_exercise(report.room),
         "moment": formatting.format_datetime(report.to_at),
+        "phase": describe_phase(report.room, report.to_at),
         "next": formatting.format_datetime(report.next_at) if report.next_at else "",
         "sections": [
             {"title": str(section.title), "text": markdown_to_text(section_texts[section.name].text)}

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis import queries
 from boucle.during.crisis.models import SituationReport
+from boucle.during.crisis.phases.queries import describe_phase
 from boucle.during.crisis.reports import citations, communes, comparison, crisis_map, sections
 from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.reports.exports import edxl
@@ -79,6 +80,8 @@ def _build_table(caption: str, rows: Sequence[comparison.ComparedFigure]) -> Tab
 def _build_header_lines(report: SituationReport) -> list[str]:
     room = report.room
     lines = [_("Figures of %(when)s") % {"when": formatting.format_datetime(report.to_at)}]
+    if phase := describe_phase(room, report.to_at):
+        lines.append(phase)
     writer = reports_queries.format_member(room, report.written_by, report.written_at)
     if report.signed_by is not None and report.signed_at is not None:
         signer = reports_queries.format_member(room, report.signed_by, report.signed_at)

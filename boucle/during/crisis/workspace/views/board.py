@@ -12,6 +12,7 @@ from boucle.during.crisis.maps import places
 from boucle.during.crisis.open_items import worklist
 from boucle.during.crisis.open_items.actions import readings
 from boucle.during.crisis.open_items.ranking import RankedItem
+from boucle.during.crisis.phases.queries import describe_phase
 from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.during.crisis.sources.gauges import queries as gauges_queries
@@ -111,6 +112,7 @@ def _render_picture(ctx: RoomContext) -> str:
         "map": places.build_map(territory, shown, places.list_published_coordinates(room)),
         "seats": queries.list_seats(room),
         "changes": overview.list_changes(room),
+        "phase": describe_phase(room),
         "exposed_post": plan_facts.describe_exposed_post(room),
         "outlook": plan_facts.find_outlook(room),
         "next_report": overview.get_next_report_time(room),
