@@ -13,6 +13,6 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='logentry',
             name='phase',
-            field=models.CharField(blank=True, choices=[('communal', 'Communal phase'), ('provincial', 'Provincial phase'), ('federal', 'Federal phase'), ('lifted', 'Phase lifted')], db_default='', default='', max_length=10),
+            field=models.CharField(blank=True, choices=[('communal', 'Communal phase'), ('provincial', 'Provincial phase'), ('federal', 'Federal phase'), ('lifted', 'Phase lifted')], max_length=10, null=True),
         ),
     ]

@@ -36,7 +36,8 @@ class LogEntry(models.Model):
     signal = models.ForeignKey(Signal, models.PROTECT, null=True, blank=True, related_name="entries")
     # Whether its author was asked if somebody is in danger. It is open until answered. Null in older entries.
     is_danger_asked = models.BooleanField(null=True, editable=False)
-    phase = models.CharField(max_length=10, choices=CoordinationPhase.choices, blank=True, default="", db_default="")
+    # SQLite adds a column that is not null by rebuilding the table, which drops its append-only triggers.
+    phase = models.CharField(max_length=10, choices=CoordinationPhase.choices, blank=True, null=True)
     role = models.CharField(max_length=60, blank=True)  # the author's
     written_by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")  # null: system entry
 

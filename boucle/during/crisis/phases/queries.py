@@ -17,7 +17,7 @@ def has_phases(room: Room) -> bool:
 
 def select_changes(room: Room) -> QuerySet[LogEntry]:
     """Select the changes of phase that were not struck out, latest first."""
-    return room.entries.exclude(phase="").filter(strike=None).order_by("-number")
+    return room.entries.exclude(phase=None).filter(strike=None).order_by("-number")
 
 
 def list_next(room: Room) -> list[CoordinationPhase]:
@@ -39,7 +39,7 @@ def describe_phase(room: Room, at: datetime | None = None) -> str:
         return ""
     changes = select_changes(room)
     if at is not None:
-        changes = room.entries.exclude(phase="").filter(written_at__lte=at).exclude(strike__at__lte=at)
+        changes = room.entries.exclude(phase=None).filter(written_at__lte=at).exclude(strike__at__lte=at)
     if (last := changes.order_by("-number").first()) is None:
         return _("No phase recorded")
     values = {"phase": last.get_phase_display(), "when": formatting.format_compact_datetime(last.happened_at)}

@@ -111,7 +111,7 @@ SECTIONS = (
 )
 # The other routes that belong to each page, by namespace. A route that is not here keeps the staff menu.
 SUBPAGES = {
-    "crisis:board": {"crisis": "transfer"},
+    "crisis:board": {"crisis": "phase phase_form transfer"},
     "crisis:handover": {"crisis": "role"},
     "moderation:situation_close": {"moderation": "situation_merge situation_reopen"},
     "crisis:debrief": {"crisis": "after_action_report debrief_lesson debrief_publish"},

@@ -42,7 +42,7 @@ class EntryDraft:
     asked_roles: Sequence[str] = ()  # the roles that must acknowledge the entry
     settles: LogEntry | None = None  # the open entry that this one resolves
     signal: Signal | None = None
-    phase: str = ""  # the `CoordinationPhase` that this decision starts
+    phase: str | None = None  # the `CoordinationPhase` that this decision starts
     files: Sequence[Attachment] = ()
     is_follow_up: bool = False  # True: accepted even if the situation is closed
 
