@@ -97,7 +97,7 @@ def test_the_home_shows_what_to_do_now(db: None, client: Client) -> None:
     page = body(client, "/")
     assert situation.name in page
     assert "Que faire maintenant" in page
-    assert "<strong>Regardez l’heure de coupure de votre rue</strong>" in page
+    assert "Ne prenez pas l’ascenseur." in page
     assert "Recherches fréquentes" in page
 
 

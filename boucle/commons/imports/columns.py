@@ -37,7 +37,7 @@ ADDRESS = (
     f"{STREET}|voie|nom de la voie|street|street name|street address|streetaddress|lieu|endroit|location|emplacement"
 )
 ADDRESS_WORDS = "adresse|address|rue|voie|street|adres|straat|strasse"  # anywhere in a header
-HOUSE_NUMBER = "n|no|num|numero|nr|number"
+HOUSE_NUMBER = "n|no|num|numero|nr|number|numero de la voie|numero de voie|numero de rue"
 POSTAL_CODE = "code postal|cp|postal code|postcode|zip|zip code|postalcode|addr postcode|codepostal"
 COMMUNE_WORDS = "commune|ville|city|town|localite|village|gemeente|communes|villes"  # anywhere in a header
 COMMUNE = f"{COMMUNE_WORDS}|nom commune|nom de la commune|municipality|municipalite|addr city|addresslocality"

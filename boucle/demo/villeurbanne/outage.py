@@ -28,7 +28,7 @@ GENERATOR_HOURS = {
     "Poste de commandement communal": "48",
     "EHPAD du Parc (fictif)": "4",
     "Résidence des Ormes (fictive)": "48",
-    "Salle des Lampistes (fictive)": "48",
+    "Salle des Lampistes (fictive)": "72",
     "Maison de quartier du Plateau (fictive)": "48",
     "Gymnase des Tilleuls (fictif)": "0",
 }

@@ -168,11 +168,11 @@ def test_a_whole_plan_takes_as_many_queries_for_sixty_sections_as_for_twelve(
     plan: Plan, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
     plan = Plan.objects.select_related("territory").get(pk=plan.pk)
-    with django_assert_num_queries(12):  # sections, nine contents, measures, staff texts
+    with django_assert_num_queries(13):  # sections, ten contents, measures, staff texts
         printing_content.load_plan_content(plan, is_staff=True)
     for _number in range(10):
         plan_paper.filled(plan, Content.REFUGES, plans.section(plan))
-    with django_assert_num_queries(12):
+    with django_assert_num_queries(13):
         printing_content.load_plan_content(plan, is_staff=True)
 
 

@@ -54,7 +54,7 @@ def test_a_pack_opens_with_the_logo_where_to_go_what_to_do_and_whom_to_call(pcs,
     settings.BOUCLE = settings.BOUCLE | {"LOGO": "a"}
     first = download(pcs, "role.pdf?role=Maire")[0]
     assert len(first.images) == 1
-    assert all(each in first.extract_text() for each in ("Salle du conseil", "Rejoindre", "Responsable"))
+    assert all(each in first.extract_text() for each in ("Salle du conseil", "Prendre la direction", "Responsable"))
 
 
 def test_the_dicrim_is_a_leaflet_with_the_towns_own_advice_and_nothing_private(pcs, client):

@@ -192,7 +192,8 @@ def test_a_lesson_changes_a_risks_instructions(village):
     choice = village.client.get(
         urljoin(f"/l/{lesson.contribution.reference}/plan/", tabs.get("link", "un risque")["href"])
     )
-    form = submit(village.client, choice, Risk.objects.get().label).url
+    section = village.plan.sections.get(content="risks")
+    form = submit(village.client, choice, record=str(Risk.objects.get().pk), section=str(section.pk)).url
     village.submit(form, instructions=LEAVE)
     assert Risk.objects.get().instructions == LEAVE
 

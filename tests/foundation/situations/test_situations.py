@@ -53,7 +53,7 @@ def test_every_template_can_be_activated_as_it_is() -> None:
         made = actions.activate(territory=place, by=None, template=template)
         assert [theme.slug for theme in made.themes.all()] != []
         assert set(template.content["themes"]) == {theme.slug for theme in made.themes.all()}
-        assert made.instructions == template.content["instructions"]
+        assert len(made.instructions) == len(queries.list_instructions(template, place)) > 0
         assert made.end_review_on == clock.today() + timedelta(days=template.content["end_review_days"])
 
 

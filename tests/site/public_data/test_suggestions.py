@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from boucle.before.plans.printing import annexes, content
+from boucle.before.plans.printing import content, documents
 from boucle.before.town.findings import engine
 from boucle.before.town.models import HazardZone, Refuge, Role, Site
 from boucle.before.town.records.queries import find_town_hall
@@ -147,7 +147,7 @@ def test_a_plan_made_afterwards_prints_who_is_exposed_for_its_staff_only(fetched
     fetched.save()
     fetched.answer(ANSWERS | {"contacts": {}})
     staff, public = (
-        str(list(annexes.list_map_parts(content.load_plan_content(fetched.plan, is_staff=each))))
+        str(documents.build_plan_document(content.load_plan_content(fetched.plan, is_staff=each)).parts)
         for each in (True, False)
     )
     assert "Rue du Quai (2)" in staff and NURSERY in staff and "Rue du Quai (2)" not in public

@@ -118,7 +118,7 @@ def list_committee_parts(whole_plan: PlanContent) -> Iterator[Part]:
     for discipline, member in whole_plan.members.items():
         person = parts.build_person(member) if member else None
         cells = (person.name, "\n".join(person.phones)) if person else (_("Nobody is named"), "")
-        rows.append((str(Discipline(discipline).label), *cells))
+        rows.append((capfirst(str(Discipline(discipline).label)), *cells))
     if rows:
         head = (_("Role or discipline"), pgettext("entry", "Name"), _("Phone"))
         facts = _("With the mayor, who chairs them, and the planning coordinator.")

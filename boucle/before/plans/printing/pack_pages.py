@@ -54,7 +54,8 @@ def _iter_ground(whole_plan: PlanContent) -> Iterator[Part]:
     sheets = whole_plan.sheets
     watched = (each for each in sheets.all if sheets.is_staff and each.read("thresholds"))
     if rows := [(each.title, "\n".join(risk.thresholds for risk in each.read("thresholds"))) for each in watched]:
-        yield Part(_("Thresholds, and what each calls for"), blocks=[Table("", ("", ""), rows, widths=(1, 3))])
+        head = (_("Risk"), _("Thresholds"))
+        yield Part(_("Thresholds, and what each calls for"), blocks=[Table("", head, rows, widths=(1, 3))])
     for table in sheets_blocks.iter_sectors(sheets, sheets.sectors):
         yield Part(table.caption, blocks=[replace(table, caption="")])
     if drawn := list(sheets_blocks.iter_map(sheets, sheets.exposures)):

@@ -186,7 +186,8 @@ def _complete_as_listings(
         fields = {each: field for each, field in fields.items() if guessed.get(each) != "title"}
     if "address" in guessed.values():  # a “location” may hold an identifier
         fields = {each: name for each, name in fields.items() if name not in ADDRESS_FIELDS or not is_code(each, rows)}
-    located = [each for each, name in fields.items() if name in ADDRESS_FIELDS and _holds_points(each, rows)]
+    candidates = [each for each in columns if fields.get(each, "address") in ADDRESS_FIELDS]
+    located = [each for each in candidates if _holds_points(each, rows)]
     fields |= dict.fromkeys(located, "" if position and located != position else "point")
     if located:
         others = [each for each in columns if each not in fields]

@@ -204,7 +204,7 @@ def test_every_hazard_has_public_instructions(crew, hazard):
 def test_a_wildfire_starts_with_its_instructions(crew):
     draft = start.CrisisDraft("Feu de forêt", Nature.REAL, uuid4(), distinct_from=crew.room.pk)
     situation = start.start_crisis(territory=crew.room.situation.territory, user=crew.mayor, draft=draft)
-    assert "Abritez-vous" in situation.instructions[1]
+    assert "Restez dans un bâtiment en dur" in situation.instructions[1]
 
 
 def test_the_log_of_a_situation_opened_without_a_plan_begins_with_its_opening(crew):
@@ -221,4 +221,4 @@ def test_a_commune_of_a_wider_open_territory_shows_its_own_crisis(db):
     draft = start.CrisisDraft("Feu de forêt", Nature.REAL, uuid4())
     start.start_crisis(territory=commune, user=accounts.coordinator(wider), draft=draft)
     page = read_main(Client().get(f"/t/{commune.slug}/", follow=True))
-    assert page.all("link", "J’ai besoin d’aide") and "Abritez-vous" in page.text
+    assert page.all("link", "J’ai besoin d’aide") and "Restez dans un bâtiment en dur" in page.text
