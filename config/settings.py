@@ -90,7 +90,7 @@ MIDDLEWARE = [
     "csp.middleware.CSPMiddleware",
     "boucle.site.middleware.maintenance",
     "django.contrib.sessions.middleware.SessionMiddleware",
-    "boucle.site.middleware.LanguageMiddleware",
+    "boucle.site.languages.middleware.LanguageMiddleware",
     "boucle.site.middleware.remember_menu",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
@@ -184,8 +184,8 @@ CACHES = {"default": environment.build_cache_settings(DATA, DATABASES["default"]
 # Languages: French first, English complete
 
 LANGUAGE_CODE = environment.get_language()
-LANGUAGES = [("fr", _("French")), ("en", _("English"))]
-LOCALE_PATHS = [ROOT / "locale"]
+LANGUAGES = [("fr", _("French")), ("en", _("English"))]  # residents' pages have more: see `core/languages.py`
+LOCALE_PATHS = [ROOT / "boucle/foundation/core/countries/wording", ROOT / "locale"]
 LANGUAGE_COOKIE_NAME = "language"
 LANGUAGE_COOKIE_SAMESITE = "Lax"
 USE_TZ = True
@@ -300,6 +300,7 @@ BOUCLE = {
     if environment.get_bool("BOUCLE_DEMO")
     else environment.get_str("BOUCLE_COPIES", str(DATA / "copies")),
     "BACKUP_PUBLIC_KEY": environment.get_str("BOUCLE_BACKUP_PUBLIC_KEY"),
+    "COUNTRY": "",  # stored from the open territories, if they are all in one country other than France
     "EMERGENCY": environment.get_str("BOUCLE_EMERGENCY", "fr"),
     "PUBLISHER": environment.get_str("BOUCLE_PUBLISHER"),
     "CONTACT": environment.get_str("BOUCLE_CONTACT"),

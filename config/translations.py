@@ -44,7 +44,7 @@ def compile_all() -> int:
 
 def _compile_catalogue(path: Path, compiled: Path) -> None:
     catalogue = polib.pofile(str(path))
-    if "fr" in path.parts:
+    if path.parts[-3].startswith("fr"):
         for entry in catalogue:
             entry.msgstr = insert_no_break_spaces(entry.msgstr)
             entry.msgstr_plural = {number: insert_no_break_spaces(text) for number, text in entry.msgstr_plural.items()}
@@ -79,7 +79,7 @@ def extract_template_ids(source: str) -> Iterator[MessageId]:
         yield (texts[0], texts[1]) if "p" in name else ("", texts[0])
 
 
-def _collect_used_ids() -> dict[MessageId, Path]:
+def collect_used_ids() -> dict[MessageId, Path]:
     used: dict[MessageId, Path] = {}
     for folder in FOLDERS:
         for path in sorted((ROOT / folder).rglob("*.py")):
@@ -109,7 +109,7 @@ def _collect_third_party_ids(language: str) -> set[MessageId]:
 
 def find_missing(language: str = "fr") -> dict[MessageId, Path]:
     known = _collect_translated_ids(list_catalogues(language)) | _collect_third_party_ids(language)
-    return {key: path for key, path in _collect_used_ids().items() if key not in known}
+    return {key: path for key, path in collect_used_ids().items() if key not in known}
 
 
 def main() -> None:

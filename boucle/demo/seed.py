@@ -7,12 +7,12 @@ from pathlib import Path
 from typing import Any
 
 from django.contrib.auth.hashers import make_password
-from django.utils import translation
 
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
@@ -59,7 +59,7 @@ def localize(value: Any) -> Any:
         return {key: localize(each) for key, each in value.items()}
     if isinstance(value, list):
         return [localize(each) for each in value]
-    return load_english().get(value, value) if translation.get_language() == "en" else value
+    return load_english().get(value, value) if get_language_code() == "en" else value
 
 
 @cache

@@ -10,12 +10,12 @@ from functools import partial
 
 from django.conf import settings
 from django.db import transaction
-from django.utils import translation
 
 from boucle.demo import garon_valley, liege_basin, villeurbanne
 from boucle.demo.consultations import consent, delphi, dots, living_lab, opinions, short_rounds
 from boucle.demo.villeurbanne import flood, listings, notebook, plan, recovery, shedding
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.models import Delivery
 from boucle.foundation.messages.models import OutgoingEmail
@@ -108,7 +108,7 @@ def seed_part(part: Part) -> None:
     seeded = _list_seeded_names()
     if part.name in seeded:
         return
-    with translation.override(settings.LANGUAGE_CODE if part in TRANSLATED_PARTS else "fr"):
+    with use_language(settings.LANGUAGE_CODE if part in TRANSLATED_PARTS else "fr"):
         part.seed()
     _make_queues_due_now()
     names = " ".join([*seeded, part.name])

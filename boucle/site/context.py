@@ -19,7 +19,7 @@ from django.utils.functional import SimpleLazyObject
 from boucle.during.crisis.alerts import banner
 from boucle.during.crisis.workspace.menu import build_workspace
 from boucle.during.mutual_aid.policy.queries import find_help_phone
-from boucle.foundation.core import clock, restores
+from boucle.foundation.core import clock, countries, languages, restores
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -47,8 +47,9 @@ def layout(request: HttpRequest) -> dict[str, Any]:
         "warnings_now": SimpleLazyObject(lambda: banner.list_banner_warnings(home)),
         "situation": getattr(request, "situation", None),
         "banner_situations": SimpleLazyObject(lambda: _list_banner_situations(request, home)),
-        "emergency": territory.country.lower() if territory else SimpleLazyObject(lambda: _guess_country(request)),
-        "other_languages": SimpleLazyObject(lambda: _list_other_languages(request)),
+        "emergency": SimpleLazyObject(lambda: _find_country(request, territory).emergency),
+        "country": SimpleLazyObject(languages.get_country),
+        "other_languages": SimpleLazyObject(lambda: _list_other_languages(request, home)),
         "my_space_url": reverse("accounts:account"),
         "standby_banner": getattr(request, "standby_banner", None),
         "restored_to": restores.get_restored_to(),
@@ -68,29 +69,27 @@ def _list_banner_situations(request: HttpRequest, home: Territory | None) -> lis
     return queries.rank_situations(locality)
 
 
-def _guess_country(request: HttpRequest) -> str:
-    """Return "fr" or "be": whose emergency numbers to show on a page that has no territory.
-
-    Return "" if the country is unclear. The page then shows only 112.
-    """
-    configured = str(settings.BOUCLE["EMERGENCY"]).lower()
-    countries = queries.list_open_countries()
-    if not countries or configured not in ("fr", "be"):
+def _find_country(request: HttpRequest, territory: Territory | None) -> countries.Country:
+    """Return the country whose emergency numbers to show. If it is unclear, the page shows only 112."""
+    if territory:
+        return territory.national
+    configured = countries.find(str(settings.BOUCLE["EMERGENCY"]))
+    served = queries.list_open_countries()
+    if not served or configured is countries.ELSEWHERE:
         return configured
-    if len(countries) == 1:
-        return countries[0].lower()
+    if len(served) == 1:
+        return countries.find(served[0])
     # The site serves both countries. A page of another app may concern either country, so it shows only 112.
-    return configured if navigation.get_namespace(request) in ("site", "catalogue") else ""
+    return configured if navigation.get_namespace(request) in ("site", "catalogue") else countries.ELSEWHERE
 
 
-NATIVE_NAMES = {"fr": "Français", "en": "English"}
-
-
-def _list_other_languages(request: HttpRequest) -> list[OtherLanguage]:
+def _list_other_languages(request: HttpRequest, home: Territory | None) -> list[OtherLanguage]:
+    """List the languages in which this page also exists, the commune's first."""
     here = urlencode({"next": request.get_full_path()})
-    current = getattr(request, "LANGUAGE_CODE", settings.LANGUAGE_CODE)
+    offered = dict.fromkeys([*(home.languages if home else ()), *languages.NAMES])
+    is_offered = languages.get_page(request).exists_in
     return [
-        OtherLanguage(code, NATIVE_NAMES[code], f"{reverse('site:language', args=[code])}?{here}")
-        for code, _name in settings.LANGUAGES
-        if code != current
+        OtherLanguage(code, languages.NAMES[code], f"{reverse('site:language', args=[code])}?{here}")
+        for code in offered
+        if is_offered(code) and code != languages.get_language_code()
     ]

@@ -1,25 +1,15 @@
-"""Middleware for the language, the menu, maintenance mode and secure cookies."""
+"""Middleware for the menu, maintenance mode and secure cookies."""
 
 from collections.abc import Callable
 from pathlib import Path
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponseBase
-from django.middleware.locale import LocaleMiddleware
-from django.utils.cache import patch_vary_headers
 
 from boucle.during.crisis.workspace.menu import MAIN_MENU, MENU_CHOICE
 from boucle.site.views import errors
 
 GetResponse = Callable[[HttpRequest], HttpResponseBase]
-
-
-class LanguageMiddleware(LocaleMiddleware):
-    """LocaleMiddleware that also varies on Cookie, where the chosen language is stored."""
-
-    def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
-        patch_vary_headers(response, ("Cookie",))
-        return super().process_response(request, response)
 
 
 def maintenance(get_response: GetResponse) -> GetResponse:

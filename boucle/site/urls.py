@@ -6,12 +6,13 @@ from boucle.site.data_rights import views as data_rights_views
 from boucle.site.departures.views import end_access
 from boucle.site.group import views as group_views
 from boucle.site.group.access import edit_group_access
+from boucle.site.languages.views import set_language
 from boucle.site.membership import views as membership_views
 from boucle.site.participation.codes import enter_code
 from boucle.site.participation.views import choose_project, project_list
 from boucle.site.setup import views as setup_views
 from boucle.site.setup.datasets.views import commune_dataset_list, dataset_list
-from boucle.site.views import home, languages, legal, pages, tools
+from boucle.site.views import home, legal, pages, tools
 
 app_name = "site"
 
@@ -33,7 +34,7 @@ urlpatterns = [
     path("take-part/", enter_code, name="code"),
     path("w/", enter_code, name="workshop_code"),
     path("circle/", enter_code, name="circle_code"),
-    path("language/<str:code>/", languages.set_language, name="language"),
+    path("language/<str:code>/", set_language, name="language"),
     path("about/", pages.about, name="about"),
     path("rights/", legal.privacy_notice, name="rights"),
     path("accessibility/", legal.accessibility_statement, name="accessibility"),

@@ -16,6 +16,10 @@ from boucle.before.town.models import Refuge, Sector
 from boucle.before.town.records import types
 from boucle.before.town.records.succession import CORRECTION
 from boucle.foundation.situations.enums import Nature
+from boucle.foundation.territories import data
+from boucle.foundation.territories.actions import load_territories, open_territory
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import revision_cache
 from tests.before.town.conftest import ANSWERS, Village
 from tests.factories import accounts, contributions, orders, plan_active
@@ -42,18 +46,21 @@ class Fact:
 class Town(Village):
     """Its records are those of the questionnaire, one of each other type, and a sector."""
 
-    def __init__(self):
-        place, client = contributions.commune(), Client()
-        type(place).objects.filter(pk=place.pk).update(is_open=True)
+    def __init__(self, place=None, answers=ANSWERS):
+        place, client = open_territory(territory=place or contributions.commune()), Client()
         super().__init__(place, accounts.coordinator(place), client)
         self.numbers = count(100)
         client.force_login(self.user)
         places = {"post-name": "Maison Zarbel", "shelter1-name": "Halle Zorquin", "shelter1-address": "2 rue Zimbel"}
-        self.answer(ANSWERS | {"places": places})
+        self.answer(answers | {"places": places})
         self.submit(self.url("add", "reserve"), name="Réserve Zuldac")
         sector = {"name": "Quartier Zephal", "streets": "rue Basse", "refuge": Refuge.objects.get().pk}
         page = self.submit(self.url("sector_add"), **sector)
         assert submit(client, page, self.url("sector_add")).status_code == 302  # the pasted street comes back as a row
+
+    @property
+    def plan(self):
+        return self.place.plans.get()
 
     def publish(self):
         [form] = [each for each in list_forms(self.get("plans:adopt", self.plan.slug)) if "on" in each.read()]
@@ -109,6 +116,7 @@ class Town(Village):
                 reverse("crisis:give_order", args=[situation.pk]), {"sector": Sector.objects.get().pk}
             )
             orders.approve(self.client, orders.find_alert(orders.submit_area(self.client, page)))
+            self.situation = situation
             yield board
             transaction.set_rollback(True)
         cache.clear()
@@ -119,3 +127,11 @@ def _is_said_private(form, field):
     ids = field.get("aria-describedby", "").split()
     described = " ".join(form.node.xpath("string(.//*[@id=$id])", id=each) for each in ids)
     return field.name.startswith("contact_") or "Réservé à la cellule de crise" in described
+
+
+def build_real_town(name, country):
+    """Open a real commune, alone on its site. Its secretary types no word that belongs to one country."""
+    load_territories(places=data.list_places(countries=[country], departments=["01"] if country == "FR" else ()))
+    roles = {"director-contact_name": "Odile Renkin", "coordinator-contact_name": "Paul Closset"}
+    answers = ANSWERS | {"risks": {"hazards": ["flood", "shedding"]}, "roles": roles, "contacts": {}}
+    return Town(Territory.objects.get(name=name, level=Level.COMMUNE), answers)

@@ -6,6 +6,7 @@ from collections import Counter, defaultdict, deque
 from html import unescape
 
 import pypdf
+from django.conf import settings
 
 from tests.sweeps import routes
 from tests.sweeps.crawl import list_links
@@ -16,30 +17,37 @@ PAGES_PER_ROUTE = 30  # a plan has fewer sections
 
 def read_site(client, urls, namespaces=None):
     """Return the text of each route. Without `namespaces`, follow every link."""
-    waiting, seen, opened = deque(urls), set(urls), Counter()
     texts = defaultdict(str)
+    for route, response in walk_site(client, urls, namespaces):
+        texts[route] += squeeze(read_text(response))
+    return texts
+
+
+def walk_site(client, urls, namespaces=None, pages_per_route=PAGES_PER_ROUTE):
+    """Yield the route and the response of each page that links lead to."""
+    waiting, seen, opened = deque(urls), set(urls), Counter()
     while waiting:
         url = waiting.popleft()
         exchange = Exchange(url, client.get(url))
-        texts[routes.find_route(url)[0]] += read_text(exchange.response)
+        client.cookies.pop(settings.LANGUAGE_COOKIE_NAME, None)
+        yield routes.find_route(url)[0], exchange.response
         for link in (each for each in list_links(exchange) if each not in seen):
             route = routes.find_route(link)[0]
             is_wanted = namespaces is None or route.partition(":")[0] in namespaces or route in namespaces
-            if is_wanted and opened[route] < PAGES_PER_ROUTE:
+            if is_wanted and opened[route] < pages_per_route:
                 opened[route] += 1
                 seen.add(link)
                 waiting.append(link)
-    return texts
 
 
 def read_text(response):
     content = b"".join(response.streaming_content) if response.streaming else response.content
     if content.startswith(b"%PDF"):
-        return squeeze(" ".join(page.extract_text() for page in pypdf.PdfReader(io.BytesIO(content)).pages))
+        return " ".join(page.extract_text() for page in pypdf.PdfReader(io.BytesIO(content)).pages)
     if content.startswith(b"PK"):
         with zipfile.ZipFile(io.BytesIO(content)) as archive:
             content = b" ".join(archive.read(name) for name in archive.namelist() if name.endswith(".xml"))
-    return squeeze(unescape(content.decode(errors="replace")))
+    return unescape(content.decode(errors="replace"))
 
 
 def squeeze(text):

@@ -5,7 +5,6 @@ from typing import Any
 
 from django.db.models import BooleanField, Count, Exists, ExpressionWrapper, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
-from django.utils.translation import get_language
 
 from boucle.after.lessons.enums import Degree, Loop, Speaker, Stage
 from boucle.after.lessons.models import Decision, Lesson, Move, Testimony
@@ -13,6 +12,7 @@ from boucle.before.plans.registry import LessonQuery, PastLesson
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
@@ -40,7 +40,7 @@ DEFERRED_FIELDS = ("raw", "expected", "why", "error_words")  # long texts
 def get_event_facts(event: Situation | None) -> Sequence[Fact]:
     if event is None:
         return ()
-    name = ("facts", event.pk, get_language())
+    name = ("facts", event.pk, get_language_code())
     return revision_cache.get_or_compute(event.territory, name, lambda: tuple(registry.list_facts(event)))
 
 

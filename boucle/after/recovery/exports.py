@@ -18,7 +18,7 @@ from boucle.foundation.documents.blocks import Block, Document, Lines, Paragraph
 def build_certificate(file: VictimFile) -> Document:
     recovery = file.recovery
     commune = recovery.territory
-    signatory = _("The burgomaster") if commune.country == "BE" else _("The mayor")
+    signatory = str(commune.national.mayor)
     values = {"mayor": signatory, "place": commune.name, "day": formatting.format_date(clock.today())}
     facts = {
         _("First name and surname"): file.name,

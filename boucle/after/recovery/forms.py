@@ -14,6 +14,7 @@ from boucle.after.recovery.enums import CostKind, Damage, Decision, Lodging, Nee
 from boucle.after.recovery.models import Recovery
 from boucle.after.recovery.queries import files, recoveries
 from boucle.foundation.core import attachments, clock, phones
+from boucle.foundation.core.countries.widgets import HazardCheckboxes
 from boucle.foundation.core.fields import (
     DateField,
     DateTimeField,
@@ -216,7 +217,7 @@ class RecoveryForm(PeriodForm):
         label=_("What caused the damage"),
         help_text=_("Each phenomenon has its own request for recognition."),
         choices=[*Phenomenon.choices, ("none", _("None of these phenomena"))],
-        widget=forms.CheckboxSelectMultiple,
+        widget=HazardCheckboxes,
     )
     help_desk = TextField(
         label=_("Where victims are received"),

@@ -1,12 +1,12 @@
 """The wording of a schedule's times, of reserves and of losses."""
 
-from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.before.dominos.enums import Kind
 from boucle.before.dominos.models import Measure
 from boucle.foundation.core import formatting
+from boucle.foundation.core.languages import get_language_code
 
 NBSP = "\u00a0"
 HOUR = 60
@@ -18,7 +18,7 @@ def format_clock(minute: int) -> str:
     """Format a schedule's minute as a time of day: `18 h 30` or `2 h le lendemain` in French, `18:30` in English."""
     day, rest = divmod(minute, DAY)
     hour, left = divmod(rest, HOUR)
-    if (translation.get_language() or "fr").startswith("fr"):
+    if get_language_code() == "fr":
         clock = f"{hour}{NBSP}h" + (f"{NBSP}{left:02}" if left else "")
     else:
         clock = f"{hour}:{left:02}"

@@ -124,7 +124,7 @@ def render_section_form(
 
 def hide_discipline_outside_belgium(form: Any, plan: Plan) -> None:
     """Remove the `discipline` field outside Belgium, where disciplines are not used. Keep it if it has a value."""
-    if plan.territory.country != "BE" and "discipline" in form.fields and not form["discipline"].value():
+    if not plan.territory.national.has_disciplines and "discipline" in form.fields and not form["discipline"].value():
         del form.fields["discipline"]
 
 

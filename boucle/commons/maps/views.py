@@ -9,7 +9,6 @@ import orjson
 from django.contrib.staticfiles import finders
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.urls import reverse
-from django.utils.translation import get_language
 from django.views.decorators.http import require_safe
 
 from boucle.commons.maps.queries import background, drawing, layers
@@ -18,6 +17,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.territories import queries as territories_queries
@@ -111,7 +111,7 @@ def outline_detail(request: HttpRequest, slug: str) -> HttpResponse:
 def layer_detail(request: HttpRequest, slug: str, name: str) -> HttpResponse:
     """Return a territory's public hazard zones or places as JSON, whoever asks."""
     place = or_404(territories_queries.find_by_slug(slug))
-    body = _serialize_public_layer(place, name, get_language())
+    body = _serialize_public_layer(place, name, get_language_code())
     return page_cache.mark_public(HttpResponse(body, content_type="application/json"), place)
 
 

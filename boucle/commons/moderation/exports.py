@@ -11,12 +11,12 @@ from django.db.models import QuerySet
 from django.db.models.expressions import RawSQL
 
 from boucle.commons.moderation.queries import queue
-from boucle.commons.opendata.enums import LICENCE_URL
 from boucle.commons.opendata.exports import columns as columns_exports
 from boucle.commons.opendata.exports import geojson
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import csv_writer
+from boucle.foundation.core.languages import get_country
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.registry import Column
@@ -74,7 +74,7 @@ def _stream_csv(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
 
 def _stream_json(head: dict[str, str], key: str, items: Iterable[dict[str, Any]]) -> Iterator[bytes]:
     """Stream one JSON object that holds the keys of `head`, the licence, and `items` as a list under `key`."""
-    head = {**head, "licence": LICENCE_URL, "attribution": geojson.get_attribution()}
+    head = {**head, "licence": get_country().licence.url, "attribution": geojson.get_attribution()}
     yield orjson.dumps({**head, key: []}).removesuffix(b"]}")
     for index, item in enumerate(items):
         yield (b"," if index else b"") + orjson.dumps(item)

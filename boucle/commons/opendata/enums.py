@@ -23,5 +23,3 @@ class Outcome(models.TextChoices):
 
 
 RUNNING_STAGES = (Stage.DRY_RUNNING, Stage.WAITING, Stage.UNDOING)
-OPEN_LICENCE = "etalab-2.0"  # SPDX
-LICENCE_URL = "https://www.etalab.gouv.fr/licence-ouverte-open-licence/"

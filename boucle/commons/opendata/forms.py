@@ -11,6 +11,7 @@ from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import ImportRun
 from boucle.commons.opendata.queries import imports
 from boucle.commons.opendata.queries.communes import LEADING_CODE, CommuneResolver
+from boucle.foundation.core.languages import get_country
 from boucle.foundation.files import forms as files_forms
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
@@ -81,7 +82,9 @@ class MappingForm(files_forms.ColumnMappingForm):
         ),
         max_length=200,
     )
-    licence = forms.ChoiceField(label=gettext_lazy("Licence of the data"), choices=LICENCES)
+    licence = forms.ChoiceField(
+        label=gettext_lazy("Licence of the data"), choices=LICENCES, initial=lambda: get_country().licence.code
+    )
     default_theme = forms.ChoiceField(
         label=gettext_lazy("Theme of this list"),
         help_text=gettext_lazy("It replaces the guessed themes."),

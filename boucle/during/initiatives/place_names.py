@@ -1,9 +1,9 @@
 """Format place names inside a sentence."""
 
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import text
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
@@ -17,7 +17,7 @@ def format_of_place(territory: Territory) -> str:
     written in parentheses instead.
     """
     name = territory.name
-    if not (get_language() or "").startswith("fr"):
+    if get_language_code() != "fr":
         return _("of %(place)s") % {"place": name}
     if territory.level != Level.COMMUNE:
         return f"({name})"
@@ -29,4 +29,4 @@ def format_of_place(territory: Territory) -> str:
 
 def format_near_place(territory: Territory) -> str:
     """Return the place name as it follows "near": `de Villeurbanne` in French, the bare name in English."""
-    return format_of_place(territory) if (get_language() or "").startswith("fr") else territory.name
+    return format_of_place(territory) if get_language_code() == "fr" else territory.name

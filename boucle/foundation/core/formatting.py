@@ -6,11 +6,12 @@
 from datetime import date, datetime, timedelta
 from decimal import Decimal
 
-from django.utils import formats, timezone, translation
+from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import get_language_code
 
 NBSP = "\u00a0"
 DAWN, NOON, EVENING = 5, 12, 18
@@ -178,7 +179,7 @@ def format_people_count(count: int) -> str:
 
 
 def _is_french() -> bool:
-    return (translation.get_language() or "fr").startswith("fr")
+    return get_language_code() == "fr"
 
 
 def _to_local(value: datetime | date) -> datetime | date:

@@ -5,12 +5,13 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from django.utils import formats, timezone, translation
+from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.icons import render_icon
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.core.text import apply_french_spacing
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports as documents_exports
@@ -80,7 +81,7 @@ def _serialize_nodes(nodes: list[dict[str, Any]], text: Markdown, files: dict[st
 
 def _get_static_labels() -> dict[str, str]:
     return {
-        "language": (translation.get_language() or "fr")[:2],
+        "language": get_language_code(),
         "printed": _("Generated on %(moment)s") % {"moment": _format_datetime(clock.now())},
         "contents": _("Contents"),
         "scan": _("The live page, always up to date:"),

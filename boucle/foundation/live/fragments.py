@@ -12,9 +12,10 @@ from functools import lru_cache
 from typing import Any, TypeVar, cast
 
 from django.http import HttpRequest
-from django.utils import timezone, translation
+from django.utils import timezone
 
 from boucle.foundation.core import clock, viewer
+from boucle.foundation.core.languages import get_language_code
 
 T = TypeVar("T")
 
@@ -50,7 +51,7 @@ def share(
     arrived_at = request.META.get(ARRIVED_AT) or clock.now()
     # Components leave out what a read-only member may not use, and an observer gets no names.
     audience = (viewer.is_read_only(request), viewer.is_observer(request))
-    slot = get_slot(key, audience, translation.get_language(), timezone.get_current_timezone())
+    slot = get_slot(key, audience, get_language_code(), timezone.get_current_timezone())
     with slot.lock:
         is_reused = slot.can_serve(arrived_at, is_reload=RELOAD_HEADER in request.META)
         if not is_reused:

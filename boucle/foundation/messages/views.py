@@ -6,12 +6,12 @@ from django.conf import settings
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.core import form_pages, page_cache
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions, queries
@@ -75,7 +75,7 @@ def _submit_subscription(form: SubscriptionForm) -> None:
         territory=data["commune"],
         theme=data["theme"],
         rhythm=Frequency(data["rhythm"]),
-        language=(translation.get_language() or "fr")[:2],
+        language=get_language_code(),
     )
 
 

@@ -9,12 +9,12 @@ from django.middleware.csrf import get_token
 from django.shortcuts import render
 from django.templatetags.static import static
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import cache_control, never_cache
 from django.views.decorators.http import require_safe
 
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.languages import use_language
 
 WORKER_PATH = Path(__file__).parent / "static" / "offline" / "worker.js"
 
@@ -25,7 +25,7 @@ def serve_worker(request: HttpRequest) -> HttpResponse:
     """Serve the service worker, which saves pages and shows notifications."""
     labels = {}
     for code, _name in settings.LANGUAGES:
-        with translation.override(code):
+        with use_language(code):
             labels[code] = {
                 "copy": _("No connection. Copy saved on {time}."),
                 "slow": _("The site is slow. This copy of {time} may lack the latest alerts."),

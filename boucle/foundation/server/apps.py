@@ -35,6 +35,6 @@ class ServerConfig(AppConfig):
         )
         events.replacing.connect(open_items_actions.drop)  # the restore ends by rebuilding the open items
         logo_getters[:] = [stored_settings.load_logo]
-        territory_opened.connect(settings.save_time_zone, dispatch_uid="time_zone")
+        territory_opened.connect(settings.save_local_defaults, dispatch_uid="local_defaults")
         counters.register(failures.FAILURES_COUNTER, failures.save_failure_counts)
         got_request_exception.connect(failures.record_failure, dispatch_uid="failures")

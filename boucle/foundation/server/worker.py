@@ -12,6 +12,7 @@ from collections.abc import Callable
 from django.db import DatabaseError, connection
 
 from boucle.foundation.core import wakeup
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.server.actions import scheduler
@@ -52,7 +53,9 @@ class WorkerThread:
             try:
                 version = wakeup.get_data_version()
                 stored_settings.refresh()
-                if self.work():
+                with site_language():
+                    has_worked = self.work()
+                if has_worked:
                     self.rest /= 2
                 else:
                     self.sleep_until_change(self.pause(), version)

@@ -1,7 +1,11 @@
 """Natures, phases and hazards of situations, and the languages of their instructions."""
 
+from typing import Any
+
 from django.db import models
 from django.utils.translation import gettext_lazy as _
+
+from boucle.foundation.core.languages import get_country
 
 
 class Nature(models.TextChoices):
@@ -53,6 +57,11 @@ class Hazard(models.TextChoices):
     HEALTH = "health", _("health crisis")
     CYBER = "cyber", _("cyberattack")
     OTHER = "other", _("other")
+
+    @classmethod
+    def list_local(cls) -> list[tuple[str, Any]]:
+        """Return the choices without the hazards that the page's country lacks. Forms use `HazardSelect`."""
+        return [(each.value, each.label) for each in cls if each not in get_country().absent_hazards]
 
 
 INSTRUCTION_LANGUAGES = {

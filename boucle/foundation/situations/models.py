@@ -5,9 +5,9 @@ from typing import Self
 
 from django.conf import settings
 from django.db import models
-from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.situations.enums import INSTRUCTION_LANGUAGES, PUBLIC_NATURES, Hazard, Nature, Phase
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
@@ -38,7 +38,7 @@ class Theme(models.Model):
 
     @property
     def name(self) -> str:
-        return self.name_en if (translation.get_language() or "").startswith("en") else self.name_fr
+        return self.name_en if get_language_code() == "en" else self.name_fr
 
 
 class Template(models.Model):
@@ -51,7 +51,7 @@ class Template(models.Model):
         ordering = ["slug"]
 
     def __str__(self) -> str:
-        return self.name_en if (translation.get_language() or "").startswith("en") else self.name_fr
+        return self.name_en if get_language_code() == "en" else self.name_fr
 
 
 class SituationQuerySet(models.QuerySet["Situation"]):

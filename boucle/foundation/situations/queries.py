@@ -230,19 +230,6 @@ DEFAULT_FIELDS: SituationFields = {"nature": "real", "decision_hours": 48, "revi
 MAX_NAME_LENGTH = 120
 MAX_PLACE_LENGTH = 60
 DEFAULT_END_REVIEW_DAYS = 30
-# The templates use French emergency numbers. Longer phrases are listed first, so they are replaced first.
-EMERGENCY_NUMBER_REPLACEMENTS = {
-    "BE": {
-        "le **15** ou le **112**": "le **112**",
-        "le **18** ou le **112**": "le **112**",
-        "le **15**": "le **112**",
-        "appelez le **115**": "appelez le CPAS de la commune",
-        "le **3919**, jour et nuit, ou envoyez un SMS au **114**": "le **0800 30 030**, jour et nuit",
-        # Templates stored by earlier releases hold these two.
-        "Appelez le **115**": "Appelez le CPAS de la commune",
-        "Le **3919** répond jour et nuit ; par SMS, le **114**": "Le **0800 30 030** répond jour et nuit",
-    }
-}
 COPIED_FIELDS = ("nature", "phase", "introduction", "banner", "instructions", "common_searches", "asked_fields")
 
 
@@ -258,6 +245,7 @@ def build_template_fields(chosen: Template | None, territory: Territory) -> Situ
     content = chosen.content if chosen else {}
     fields: dict[str, Any] = {**DEFAULT_FIELDS, **{name: content[name] for name in COPIED_FIELDS if name in content}}
     fields |= {name: content[name] for name in ("decision_hours", "review_days") if name in content}
+    fields |= {name: _localize(content[name], territory) for name in ("banner", "introduction") if name in content}
     fields["end_review_on"] = clock.today() + timedelta(days=content.get("end_review_days", DEFAULT_END_REVIEW_DAYS))
     fields["instructions"] = list_instructions(chosen, territory) if chosen else []
     fields["themes"] = list_themes_by_slug(content.get("themes", ()))
@@ -269,7 +257,7 @@ def build_template_fields(chosen: Template | None, territory: Territory) -> Situ
 def list_instructions(chosen: Template | None, territory: Territory, hazard: str = "", name: str = "") -> list[str]:
     """Return the instructions with which a situation starts. `hazard` is by default the template's."""
     content = chosen.content if chosen else {}
-    lines = [_localize_instruction(each, territory.country) for each in content.get("instructions", ())]
+    lines = [_localize(each, territory) for each in content.get("instructions", ())]
     for find in registry.INSTRUCTION_FINDERS:
         lines = find(territory, hazard or content.get("hazard", ""), name, lines)
     return lines
@@ -282,7 +270,7 @@ def build_default_name(event: object, territory: Territory) -> str:
     return str(event)[: MAX_NAME_LENGTH - len(end)] + end
 
 
-def _localize_instruction(text: str, country: str) -> str:
-    for french, local in EMERGENCY_NUMBER_REPLACEMENTS.get(country, {}).items():
+def _localize(text: str, territory: Territory) -> str:
+    for french, local in territory.national.model_words.items():
         text = text.replace(french, local)
     return text

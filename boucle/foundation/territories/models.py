@@ -9,6 +9,7 @@ from typing import Self
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from boucle.foundation.core import countries
 from boucle.foundation.territories.enums import Dataset, GroupAccess, Level, LoadStatus
 
 
@@ -23,6 +24,7 @@ class Territory(models.Model):
     name = models.CharField(max_length=120)
     level = models.CharField(max_length=10, choices=Level.choices)
     country = models.CharField(max_length=2, default="FR")
+    language = models.CharField(max_length=2, blank=True, default="", db_default="")  # blank: its language area's
     parent = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="children")
     population = models.PositiveIntegerField(null=True, blank=True)
     lat = models.FloatField(null=True, blank=True)
@@ -69,6 +71,22 @@ class Territory(models.Model):
 
     def __str__(self) -> str:
         return self.name
+
+    @property
+    def national(self) -> countries.Country:
+        """The table of its country's words and defaults."""
+        return countries.find(self.country)
+
+    @property
+    def own_language(self) -> str:
+        """The language that it chose, or that the law gives it. "" where the site's applies."""
+        areas = self.national.language_areas
+        return self.language or next((each for each in areas if self.code.startswith(areas[each])), "")
+
+    @property
+    def languages(self) -> tuple[str, ...]:
+        """The languages of its alerts, its own first."""
+        return tuple(dict.fromkeys(filter(None, (self.own_language, *self.national.languages))))
 
     @property
     def is_guest(self) -> bool:

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 import shapely
 
-from boucle.commons.opendata.enums import OPEN_LICENCE
+from boucle.foundation.core.languages import get_country
 from boucle.foundation.core.tiles import Box
 from boucle.foundation.territories.models import Territory
 
@@ -55,7 +55,7 @@ class Summary:
 
     @property
     def is_open_licence(self) -> bool:
-        return self.licences <= {OPEN_LICENCE}
+        return self.licences <= {get_country().licence.code}
 
 
 @dataclass(frozen=True)

@@ -9,7 +9,6 @@ from typing import Any, cast
 from urllib.parse import urlencode
 
 from csp.decorators import csp_replace
-from django.conf import settings
 from django.core.paginator import InvalidPage, Paginator
 from django.http import (
     Http404,
@@ -21,16 +20,15 @@ from django.http import (
     StreamingHttpResponse,
 )
 from django.shortcuts import render
-from django.utils import translation
 from django.utils.translation import gettext as _
 from django.views.decorators.clickjacking import xframe_options_exempt
 from django.views.decorators.http import require_safe
 
-from boucle.commons.opendata.enums import LICENCE_URL
 from boucle.commons.search.lists import parser
 from boucle.during.crisis.sources import coverage
 from boucle.during.initiatives.views import listing
 from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.core.languages import get_country, site_language
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
@@ -72,7 +70,7 @@ def catalogue(request: HttpRequest, extension: str) -> HttpResponse:
     def link(**query: int) -> str:
         return f"{build_url('catalogue:catalogue', extension)}?{urlencode({**scope, **query})}".rstrip("?")
 
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         found = dcat.Catalogue(link(), list(page))
     total = page.paginator.count * len(datasets.get_datasets())
     found.add_page(
@@ -95,7 +93,7 @@ def dataset_list(request: HttpRequest, slug: str) -> HttpResponse:
     context = {
         "datasets": listed,
         "shows_tools": request.GET.get("view") == "tools",
-        "licence_url": LICENCE_URL,
+        "licence": get_country().licence,
         "ogc_url": build_url("catalogue:ogc"),
         "catalogue_url": f"{build_url('catalogue:catalogue', 'jsonld')}?territory={slug}",
         "alerts_url": build_url("catalogue:embed_alerts", slug),
@@ -127,7 +125,7 @@ def download_dataset(request: HttpRequest, slug: str, key: str, extension: str) 
 def download_inclusion(request: HttpRequest, slug: str, table: str) -> HttpResponseBase:
     """Download a French territory's initiatives as data·inclusion structures or services."""
     territory = layout.get_group_or_404(slug)
-    if territory.country != "FR":
+    if not territory.national.has_inclusion_portal:
         raise Http404
     items = or_404(inclusion.TABLES.get(table))(territory)
     return _build_download_response(files.stream_array(items), "application/json", f"{table}.json")

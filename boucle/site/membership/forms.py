@@ -6,7 +6,7 @@ from django import forms
 from django.core.validators import RegexValidator
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.core import phones, text
+from boucle.foundation.core import languages, phones, text
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.sms import backends
 from boucle.foundation.territories import queries as territories_queries
@@ -30,6 +30,12 @@ class InviteCommuneForm(forms.Form):
 class ProfileForm(LogoForm):
     name = LineField(
         label=_("Displayed name"), help_text=_("Empty: the official name."), max_length=120, required=False
+    )
+    language = forms.ChoiceField(
+        label=_("Language of residents"),
+        help_text=_("It comes first on public pages, in alerts and in automatic replies."),
+        choices=languages.NAMES,
+        required=False,
     )
     publisher = LineField(
         label=_("Publisher"), help_text=_("Name and postal address of the town hall."), max_length=300, required=False

@@ -89,7 +89,7 @@ def _render(request: HttpRequest, commune: Territory, template: str, status: int
 def _build_feed(commune: Territory) -> bytes:
     departure = queries.find_departure(commune)
     url = settings.ORIGIN + reverse("site:territory", args=[commune.slug])
-    context = {"departure": departure, "territory": commune, "emergency": commune.country.lower()}
+    context = {"departure": departure, "territory": commune, "emergency": commune.national.emergency}
     root = Xml.Element(f"{{{atom.ATOM_NS}}}feed")
     entry = Xml.Element(f"{{{atom.ATOM_NS}}}entry")
     for element, name in ((root, url), (entry, f"{url}#left")):

@@ -42,7 +42,7 @@ def list_first_steps(commune: Territory, user: User) -> list[Step]:
         "plan": "" if counts["plans"] else reverse("plans:new", args=slug),
     }
     texts = {
-        "profile": (_("Name and legal notice"), _("For your pages, documents and messages.")),
+        "profile": (_("Name, language and legal notice"), _("For your pages, documents and messages.")),
         "team": (_("Colleagues"), _("Invite the mayor and the crisis team.")),
         "data": (_("Public data"), _("Tick what was found.")),
         "plan": (_("First plan"), _("Answer a few questions, or import the plan that you have.")),

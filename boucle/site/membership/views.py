@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.conf import settings
 from django.forms.models import model_to_dict
 from django.http import Http404, HttpResponse, HttpResponseBase, StreamingHttpResponse
 from django.shortcuts import redirect, render
@@ -129,7 +130,7 @@ def _get_own_commune(request: MemberRequest, slug: str) -> Territory:
 
 @member_view("GET", "POST")
 def edit_profile(request: MemberRequest, slug: str) -> HttpResponse:
-    """Set a territory's displayed name, logo, legal notice and senders."""
+    """Set a territory's displayed name, language, logo, legal notice and senders."""
     territory = layout.enter_territory(request, slug)
     accounts_rules.check_coordinate(request.user, territory.pk)
     profile = profiles.find_profile(territory.pk)
@@ -139,10 +140,13 @@ def edit_profile(request: MemberRequest, slug: str) -> HttpResponse:
         removes_logo = data.pop("removes_logo", False)
         if logo or removes_logo:
             territories_actions.set_logo(territory=territory, logo=logo or None)
+        if language := data.pop("language"):
+            territories_actions.set_language(territory=territory, language=language)
         if "name" in request.POST:  # the released form posts only a logo
             territories_actions.save_profile(territory=territory, **data)
 
     initial = {**(model_to_dict(profile) if profile else {}), "name": territory.name}
+    initial["language"] = territory.own_language or settings.LANGUAGE_CODE
     return form_page(
         request,
         ProfileForm,
@@ -151,6 +155,6 @@ def edit_profile(request: MemberRequest, slug: str) -> HttpResponse:
         next_url=request.path,
         success=_("Change saved."),
         template="site/membership/profile.html",
-        title=_("Name and legal notice"),
+        title=_("Name, language and legal notice"),
         lede=_("For your pages, documents and messages. An empty field takes the site's value."),
     )

@@ -213,7 +213,7 @@ STAFF_MENU = (
             StaffMenuItem(_("My space"), "accounts:account", _is_member),
             StaffMenuItem(_("Site set-up"), "site:setup", lambda scopes: True, is_for_administrators=True),
             StaffMenuItem(_("Members"), "accounts:people", _is_coordinator),
-            _build_coordinator_item(_("Name and legal notice"), "site:territory_settings", is_public=True),
+            _build_coordinator_item(_("Name, language and legal notice"), "site:territory_settings", is_public=True),
             StaffMenuItem(
                 _("Archive and departure"),
                 "site:membership",

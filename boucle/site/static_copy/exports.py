@@ -127,7 +127,7 @@ class _SiteCopy:
 
     def render(self, template: str, **context: Any) -> str:
         shared = {"territory": self.territory, "archived": self.situation, "phone": self.phone}
-        emergency = self.territory.country.lower()
+        emergency = self.territory.national.emergency
         return render_to_string(f"site/saved/{template}.html", {**shared, "emergency": emergency, **context}).strip()
 
     def _require_home(self) -> None:

@@ -11,7 +11,7 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.template import loader
 
-from boucle.foundation.core import clock, page_cache, restores
+from boucle.foundation.core import clock, countries, languages, page_cache, restores
 from boucle.foundation.core.shortcuts import clean_next_url
 
 API_PREFIX = "/api/"
@@ -24,6 +24,8 @@ def _render_error(request: HttpRequest, status: int, detail: str = "", **context
     """Render an error page with an optional user-facing message, or RFC 9457 JSON for the API."""
     if request.path.startswith(API_PREFIX):
         return _build_problem_response(status, detail)
+    if not detail:  # which is already written, in the language of the route
+        languages.update_page(request, is_for_residents=True)
     return render(request, f"site/errors/{status}.html", {"detail": detail, **context}, status=status)
 
 
@@ -38,7 +40,8 @@ def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:
     if isinstance(exception, DisallowedHost):
         logger.warning("Unknown host name: if it is this site's, add it to BOUCLE_HOSTS.")
         # Render without the request, because the usual layout needs a valid host.
-        page = loader.render_to_string("site/errors/unknown_host.html", {"origin": settings.ORIGIN, "emergency": ""})
+        context = {"origin": settings.ORIGIN, "emergency": countries.ELSEWHERE.emergency}
+        page = loader.render_to_string("site/errors/unknown_host.html", context)
         return HttpResponse(page, status=400)
     return _render_error(request, 413 if isinstance(exception, RequestDataTooBig) else 400)
 
@@ -66,6 +69,7 @@ def lost_link(request: HttpRequest, period: restores.Period, status: int) -> Htt
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     if request.path.startswith(API_PREFIX):
         return _build_problem_response(403, reason)
+    languages.update_page(request, is_for_residents=True)
     return render(request, "site/errors/csrf.html", status=403)
 
 
@@ -90,8 +94,15 @@ def service_unavailable(request: HttpRequest, is_maintenance: bool = False) -> H
 def _render_standalone(request: HttpRequest, status: int, **detail: object) -> HttpResponse:
     if request.path.startswith(API_PREFIX):
         return _build_problem_response(status)
+    languages.update_page(request, is_for_residents=True)
     territory = getattr(request, "territory", None)
-    country = territory.country.lower() if territory else settings.BOUCLE["EMERGENCY"]
-    context = {"emergency": country, "page_date": clock.now(), "retry_url": request.get_full_path()}
+    country = territory.national if territory else _get_default_country()
+    context = {"emergency": country.emergency, "page_date": clock.now(), "retry_url": request.get_full_path()}
     context["is_form"] = request.method == "POST"
     return HttpResponse(loader.render_to_string(f"site/errors/{status}.html", {**context, **detail}), status=status)
+
+
+def _get_default_country() -> countries.Country:
+    configured = countries.find(str(settings.BOUCLE["EMERGENCY"]))
+    is_known = settings.BOUCLE["COUNTRY"] and configured is not countries.ELSEWHERE
+    return languages.get_site_country() if is_known else configured

@@ -6,11 +6,11 @@ Long texts have one template per language (`templates/site/texts`) instead of tr
 from django.conf import settings
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
 
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
@@ -47,7 +47,7 @@ def _render_static_page(request: HttpRequest, template: str, context: dict[str, 
 
 
 def render_text_page(request: HttpRequest, name: str, title: object, **context: object) -> HttpResponse:
-    language = "en" if (get_language() or "").startswith("en") else "fr"
+    language = "en" if get_language_code() == "en" else "fr"
     context |= {"title": title, "text": f"site/texts/{name}.{language}.html"}
     context |= {"source": settings.BOUCLE["SOURCE"], **profiles.get_legal_notice(layout.find_visitor_commune(request))}
     return _render_static_page(request, "site/text.html", context)

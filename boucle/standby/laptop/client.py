@@ -7,12 +7,11 @@ from typing import Any
 from urllib.parse import urlencode
 
 import orjson
-from django.conf import settings
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import http_client, http_errors
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.server.backups import archive
 from boucle.standby.laptop.state import State
 from boucle.standby.models import StandbyError
@@ -37,7 +36,7 @@ def post(
 ) -> Any:
     headers = {
         "Authorization": f"Bearer {current.laptop}:{current.key}",
-        "Accept-Language": translation.get_language() or settings.LANGUAGE_CODE,
+        "Accept-Language": get_language_code(),
         "Content-Type": "application/octet-stream",
     }
     position = urlencode({"mode": current.mode, "since": current.since, "series": current.series_id})

@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from typing import Any
 
 from django import forms
-from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.foundation.actors.enums import Role, Side
 from boucle.foundation.actors.models import Actor
@@ -19,6 +19,7 @@ from boucle.foundation.core.fields import (
     URLField,
     textarea,
 )
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.forms import RevisionForm
@@ -136,7 +137,7 @@ class ProfileForm(PlaceForm):
             "lon": form_data["lon"],
             "theme": "",
             "territory": self.place.code,
-            "language": form_data["language"] or (get_language() or "fr")[:2],
+            "language": form_data["language"] or get_language_code(),
         }
 
 

@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from boucle.foundation.server.actions import bootstrap
-from boucle.foundation.server.actions.settings import save_time_zone
+from boucle.foundation.server.actions.settings import save_local_defaults
 from boucle.foundation.server.queries import diagnostics, stored_settings
 from boucle.foundation.territories import actions
 from boucle.foundation.territories.models import Territory, Within
@@ -48,7 +48,7 @@ def test_another_process_and_its_threads_read_the_stored_zone():
 
 def test_a_territory_opened_by_an_earlier_version_sets_the_zone_at_start():
     add("97302", is_open=True)
-    save_time_zone()
+    save_local_defaults()
     assert diagnostics.diagnose_time_zone().what.endswith("America/Cayenne")
 
 

@@ -6,11 +6,9 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-from django.conf import settings
 from django.db import transaction
 from django.db.models import Max
 from django.urls import reverse
-from django.utils import translation
 
 from boucle.after.lessons import queries
 from boucle.after.lessons.enums import Stage
@@ -18,6 +16,7 @@ from boucle.after.lessons.models import Lesson
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
@@ -70,7 +69,7 @@ def send_reminders() -> int:
     keys = {person: f"lessons_waiting:{person.pk}:{year}-{week}" for person in by_person}
     sent = set(OutgoingEmail.objects.filter(dedupe__in=keys.values()).values_list("dedupe", flat=True))
     pending = {person: stalled_lessons for person, stalled_lessons in by_person.items() if keys[person] not in sent}
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         for person, stalled_lessons in pending.items():
             _send_reminder_email(person, stalled_lessons, keys[person])
     return len(pending)

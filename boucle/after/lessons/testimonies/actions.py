@@ -6,7 +6,6 @@ from uuid import UUID
 
 from django.db import transaction
 from django.urls import reverse
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.after.lessons import rules
@@ -16,6 +15,7 @@ from boucle.after.lessons.testimonies import rules as testimonies_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -85,7 +85,7 @@ def _save_original_and_send_receipt(
 def _build_origin_content(event: Situation | None, channel: Channel, seen_on: date | None) -> dict[str, Any]:
     day = seen_on.isoformat() if seen_on else ""
     content = {"event": event.pk if event else 0, "channel": Channel(channel), "seen_on": day}
-    return {**content, "language": get_language() or "fr"}
+    return {**content, "language": get_language_code()}
 
 
 def _build_public_content(original: str, may_quote: bool) -> dict[str, Any]:

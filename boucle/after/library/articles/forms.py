@@ -3,13 +3,14 @@
 from typing import Any
 
 from django import forms
-from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.after.library.engine import items, names
 from boucle.after.library.enums import OPEN_LICENCE_CHOICES, ArticleType, Licence
 from boucle.after.library.models import DEFAULT_REVIEW_MONTHS, MAX_REVIEW_MONTHS
 from boucle.foundation.core import images, text
+from boucle.foundation.core.countries.widgets import HazardSelect
 from boucle.foundation.core.fields import (
     DateField,
     EmailField,
@@ -19,6 +20,7 @@ from boucle.foundation.core.fields import (
     URLField,
     textarea,
 )
+from boucle.foundation.core.languages import get_country, get_language_code
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.forms import RevisionForm
@@ -28,6 +30,10 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 MAX_AUTHORS, MAX_THEMES = 20, 6
+
+
+def _get_default_licence() -> str:
+    return get_country().licence.code
 
 
 class AuthorsField(forms.CharField):
@@ -150,7 +156,10 @@ class ArticleForm(forms.Form):
         required=False,
     )
     hazard = forms.ChoiceField(
-        label=gettext_lazy("Hazard"), choices=[("", gettext_lazy("All hazards")), *Hazard.choices], required=False
+        label=gettext_lazy("Hazard"),
+        choices=[("", gettext_lazy("All hazards")), *Hazard.choices],
+        required=False,
+        widget=HazardSelect,
     )
     keywords = LineField(
         label=gettext_lazy("Keywords"), help_text=gettext_lazy("Separated by commas."), required=False, max_length=300
@@ -171,7 +180,7 @@ class ArticleForm(forms.Form):
         max_length=1000,
     )
     licence = forms.ChoiceField(
-        label=gettext_lazy("Licence"), choices=OPEN_LICENCE_CHOICES, initial=Licence.ETALAB, required=False
+        label=gettext_lazy("Licence"), choices=OPEN_LICENCE_CHOICES, initial=_get_default_licence, required=False
     )
     authors = AuthorsField(
         label=gettext_lazy("Signed by"),
@@ -217,11 +226,11 @@ class ArticleForm(forms.Form):
         return {
             **{name: data[name] for name in ArticleForm.base_fields},
             "themes": [slug for slug in data["themes"] if slug != data["theme"]],
-            "licence": data["licence"] or Licence.ETALAB.value,
+            "licence": data["licence"] or _get_default_licence(),
             "review_months": data["review_months"] or DEFAULT_REVIEW_MONTHS,
             "held_on": data["held_on"].isoformat() if data["held_on"] else None,
             "territory": self.place.code,
-            "language": data["language"] or (get_language() or "fr")[:2],
+            "language": data["language"] or get_language_code(),
         }
 
     @property

@@ -126,7 +126,7 @@ def get_filter_choices(search_filter: filters.Filter) -> dict[str, list[Choice]]
     return {
         "type": list_choices(search_filter.extra("type"), _("Everything"), ArticleType.choices),
         "phase": list_choices(search_filter.extra("phase"), _("At any time"), Phase.choices),
-        "alea": list_choices(search_filter.extra("alea"), _("All hazards"), Hazard.choices),
+        "alea": list_choices(search_filter.extra("alea"), _("All hazards"), Hazard.list_local()),
         "sujet": list_choices(search_filter.extra("sujet"), _("All themes"), themes),
     }
 

@@ -4,7 +4,6 @@ from datetime import timedelta
 from uuid import UUID
 
 from django.db import transaction
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.after.library.models import Article, Enquiry
@@ -14,7 +13,7 @@ from boucle.foundation.accounts.rules import check_coordinate
 from boucle.foundation.actors.queries.requests import build_agreement_path
 from boucle.foundation.core import clock, form_keys
 from boucle.foundation.core.errors import NotAllowedError
-from boucle.foundation.core.languages import site_language
+from boucle.foundation.core.languages import get_language_code, site_language, use_language
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.actions.notifier import Email, Person, notify
@@ -31,7 +30,7 @@ def submit_enquiry(*, article: Article, key: UUID, name: str, email: str, messag
         article=article,
         contact=_create_contact(article, name, email),
         message=message,
-        language=translation.get_language(),
+        language=get_language_code(),
         form_key=key,
         created_at=clock.now(),
     )
@@ -54,7 +53,7 @@ def answer_enquiry(*, enquiry: Enquiry, user: User, is_passed_on: bool, email: s
             text %= {"name": enquiry.contact.name, "email": enquiry.contact.email}
             text += f"\n\n{enquiry.message}\n\n{_('Model cooperation agreement:')}"
             _notify(enquiry, [_create_contact(enquiry.article, "", email)], text, agreement)
-    with translation.override(enquiry.language):
+    with use_language(enquiry.language):
         if is_passed_on:
             text = _("We are passing your request on. The person concerned will write to you if they wish.")
             _notify(enquiry, [enquiry.contact], f"{text}\n\n{_('Model cooperation agreement:')}", agreement)

@@ -5,7 +5,6 @@ from typing import Any
 from uuid import UUID
 
 from django.db import transaction
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
@@ -16,7 +15,7 @@ from boucle.after.recovery.queries import files as queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.core import clock, form_keys
-from boucle.foundation.core.languages import site_language
+from boucle.foundation.core.languages import get_language_code, site_language
 from boucle.foundation.danger import detector
 from boucle.foundation.messages.actions.notifier import Email, notify
 
@@ -36,7 +35,7 @@ def declare(
         rules.check_operate(recovery, user)
         values = {**values, "owner": user, "is_checked": True}
     else:
-        values = {**values, "language": translation.get_language()}
+        values = {**values, "language": get_language_code()}
     file, is_new = files.open_file(recovery=recovery, form_key=key, values=values)
     if not is_new:
         return file

@@ -6,7 +6,6 @@ from django.conf import settings
 from django.db import transaction
 from django.db.models import QuerySet
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
@@ -17,7 +16,7 @@ from boucle.after.recovery.queries import files as queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.core import clock
-from boucle.foundation.core.languages import site_language
+from boucle.foundation.core.languages import site_language, use_language
 from boucle.foundation.messages.actions.notifier import Addressee, Email, Notified, cancel_notifications, notify
 
 BATCH_SIZE = 50  # households in one transaction, so that no form waits for the write lock
@@ -27,7 +26,7 @@ LAST_REMINDER_DAYS = 3
 
 
 def send_link(*, file: VictimFile) -> Notified:
-    with translation.override(file.language or settings.LANGUAGE_CODE):
+    with use_language(file.language or settings.LANGUAGE_CODE):
         text = _("%(place)s: your damage is on file. You must also declare it to your insurer.")
         text %= {"place": file.recovery.territory.name}
         return _notify(file, f"victim-link:{file.pk}:", f"{file.recovery} · {file}", text)
@@ -54,7 +53,7 @@ def send_batch(*, recognition: Recognition) -> int:
     waiting = list(queries.with_members(_select_waiting(recognition))[:BATCH_SIZE])
     for file in waiting:
         notice = file.notices.create(recognition=recognition)
-        with translation.override(file.language or settings.LANGUAGE_CODE):
+        with use_language(file.language or settings.LANGUAGE_CODE):
             subject = f"{standing.recognition.get_decision_display()} · {recognition}"
             notified = _notify(file, f"{_build_prefix(recognition)}{notice.pk}", subject, standing.message)
         notice.email = next(iter(notified.emails), None)

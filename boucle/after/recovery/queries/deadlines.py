@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from django.db.models import Min
-from django.utils import timezone, translation
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.after.recovery.engine import Regime, Rule, load_regimes
@@ -14,6 +14,7 @@ from boucle.after.recovery.models import Correction, Recognition, Recovery, Vict
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Zone
 from boucle.foundation.core import clock, formatting
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.territories.models import Territory, Within
 
 NEAR_DAYS = 14
@@ -140,7 +141,7 @@ class Standing:
 
 
 def localize(texts: Mapping[str, str]) -> str:
-    return texts.get((translation.get_language() or "fr")[:2], "")
+    return texts.get(get_language_code(), "")
 
 
 def find_regime(commune: Territory) -> Regime:

@@ -73,7 +73,7 @@ class Draft:
 
 def list_sites(plan: Plan) -> list[VitalSite]:
     """Return the town's sites, vital ones first."""
-    post = _("Municipal crisis centre") if plan.territory.country == "BE" else _("Municipal command post")
+    post = str(plan.territory.national.command_post)
     stakes = select_records(Site, plan.territory).exclude(variety__in=MEETING_PLACES)
     shelters = select_records(Refuge, plan.territory)
     # Rows about vulnerable people may name them, so they stay in the plan.

@@ -161,10 +161,8 @@ def _list_holding(town: draft.Draft, lost: dict[str, Outcome]) -> list[Outcome]:
 
 
 def _list_town_gaps(test: PowerCut, town: draft.Draft, lost: dict[str, Outcome]) -> Iterator[tuple[str, str]]:
-    if draft.DEVICES in lost and test.plan.territory.country == "BE":
-        yield "devices", _("With the CPAS and home nurses, plan help for people on a medical device")
-    elif draft.DEVICES in lost:
-        yield "devices", _("With the CCAS and the ARS, plan help for people on a medical device")
+    if draft.DEVICES in lost:
+        yield "devices", str(test.plan.territory.national.medical_devices_task)
     if draft.MOBILE in lost and test.answers["radio"] == "yes":
         yield "mobile", _("Tell residents where to go for help when phones are down")
     elif draft.MOBILE in lost:

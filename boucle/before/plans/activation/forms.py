@@ -13,6 +13,7 @@ from boucle.before.plans.activation.actions.debriefs import DEBRIEF_TEXT_FIELDS,
 from boucle.before.plans.enums import DebriefFormat, Hazard
 from boucle.before.plans.models import Debrief, Inject, Measure, Plan, Scenario, Section
 from boucle.foundation.core import clock
+from boucle.foundation.core.countries.widgets import HazardSelect
 from boucle.foundation.core.fields import DateField, DateTimeField, textarea
 from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.forms import ModelForm
@@ -136,7 +137,10 @@ class ScenarioForm(forms.Form):
         max_length=120,
     )
     hazard = forms.ChoiceField(
-        label=gettext_lazy("Hazard"), choices=[("", gettext_lazy("All hazards")), *Hazard.choices], required=False
+        label=gettext_lazy("Hazard"),
+        choices=[("", gettext_lazy("All hazards")), *Hazard.choices],
+        required=False,
+        widget=HazardSelect,
     )
     introduction = forms.CharField(
         label=gettext_lazy("Expected sequence of events"),

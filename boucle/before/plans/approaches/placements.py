@@ -7,12 +7,12 @@ from functools import lru_cache
 from importlib import resources
 from typing import Any
 
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.approaches import engine
 from boucle.before.plans.models import Placement, Plan
 from boucle.foundation.core import ids
+from boucle.foundation.core.languages import get_language_code
 
 MIN_PARTICIPANTS = 5  # with fewer, individual placements could be identified
 CURRENT_PLAN_CODE = ""  # the plan as it is made today
@@ -51,7 +51,7 @@ def _parse_approach(data: dict[str, Any], language: str) -> Approach:
 
 
 def list_approaches() -> tuple[Approach, ...]:
-    return _load_approaches("en" if (get_language() or "fr").startswith("en") else "fr")
+    return _load_approaches("en" if get_language_code() == "en" else "fr")
 
 
 def find_approach(code: str) -> Approach | None:

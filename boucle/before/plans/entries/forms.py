@@ -3,7 +3,6 @@
 from typing import Any
 
 from django import forms
-from django.conf import settings
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
@@ -12,7 +11,7 @@ from boucle.before.plans.models import Card, Message, Return
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Entry
 from boucle.before.town.records.base_form import EntryForm
-from boucle.foundation.core import sms, text
+from boucle.foundation.core import languages, sms, text
 
 MAX_STEPS, MAX_STEP_LENGTH, MAX_MESSAGE_LENGTH = 40, 300, 2000
 MESSAGE_PARTS: dict[str, tuple[Any, Any]] = {
@@ -72,7 +71,7 @@ class MessageForm(EntryForm):
         "channel": gettext_lazy("Select the distribution channel."),
     }
     size_template = "plans/entries/size.html"
-    language = forms.ChoiceField(choices=settings.LANGUAGES)
+    language = forms.ChoiceField(choices=languages.NAMES)
 
     class Meta:
         model = Message

@@ -28,6 +28,7 @@ from boucle.before.plans.templatetags.plans_active import after_start
 from boucle.before.town.enums import Content, Discipline, Ownership
 from boucle.before.town.records.types import EntryType
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.languages import get_language_code, use_language
 from boucle.foundation.files.engine.documents.blocks import Block, Paragraph, Table, list_texts
 from boucle.foundation.lifecycle.models import Contact
 
@@ -61,7 +62,7 @@ def read_plan(blocks: Sequence[Block]) -> ExportedPlan | None:
     """Return None if the document does not open like an exported plan."""
     cover = [each for each in blocks[:8] if isinstance(each, Paragraph)]
     for language, _name in settings.LANGUAGES:
-        with translation.override(language):
+        with use_language(language):
             label = _squeeze(_("The live page, always up to date:"))
             if any(each.style == "note" and each.text.startswith(label) and "/plans/" in each.text for each in cover):
                 return _read_chapters(blocks, next((each.text for each in cover if each.style == "title"), ""))
@@ -155,7 +156,7 @@ def _read_card_or_message(caption: list[str], blocks: list[Block]) -> tuple[str,
     title, *tags = caption
     message = _find_tags(tags, channel=Channel.choices, hazard=Hazard.choices)
     if "channel" in message and isinstance(text := blocks.pop(0), Paragraph):
-        language = tags[-1] if re.fullmatch(r"[a-z]{2}(-\w\w)?", tags[-1]) else translation.get_language()
+        language = tags[-1] if re.fullmatch(r"[a-z]{2}(-\w\w)?", tags[-1]) else get_language_code()
         return Content.MESSAGES, [message | {"title": title, "text": text.lines, "language": language}]
     card: Row = {"title": title, "role": tags[0], "steps": [], **_find_tags(tags[1:], discipline=Discipline.choices)}
     label = _squeeze(translation.pgettext("action card", "Trigger:"))

@@ -4,7 +4,6 @@ from collections.abc import Callable, Sequence
 from functools import cached_property
 from typing import Any
 
-from django.utils import translation
 from django.utils.text import capfirst
 
 from boucle.before.plans.enums import Channel, Hazard
@@ -16,7 +15,7 @@ from boucle.before.town.models import Risk
 from boucle.before.town.review import queries as review_queries
 from boucle.foundation.core import sms
 from boucle.foundation.core.columns import fit
-from boucle.foundation.core.languages import site_language
+from boucle.foundation.core.languages import site_language, use_language
 from boucle.foundation.territories.models import Territory
 
 Row = dict[str, Any]  # an entry's fields
@@ -57,7 +56,7 @@ class Draft:
     def _build_terms(self, terms: dict[str, str]) -> dict[str, str]:
         channels = self.answers["equipment"]["channels"]
         rules = model_text.fill(model_text.load("shared")["channels"], terms)
-        with translation.override("fr"):
+        with use_language("fr"):
             channel_names = ", ".join(str(Channel(code).label) for code in channels)
         risks = self.answers["risks"]
         references = self.model["references"]

@@ -21,6 +21,7 @@ from boucle.before.town.records.base_form import CONTACT_FIELDS
 from boucle.before.town.records.rows import Row, save_rows
 from boucle.before.town.records.sets import EntrySet
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.countries.widgets import HazardCheckboxes
 from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.core.text import fold
@@ -118,7 +119,7 @@ class RisksForm(StepForm):
             help_text=hint % {"risks": ", ".join(risk.label for risk in self.known)} if self.known else unknown,
             choices=[(code, capfirst(Hazard(code).label)) for code in model_text.list_hazard_codes()],
             initial=[*COMMON_HAZARDS, *described, *self.held, *([] if self.known else [Hazard.FLOOD])],
-            widget=forms.CheckboxSelectMultiple,
+            widget=HazardCheckboxes,
             error_messages={"required": _("Tick at least one risk.")},
         )
 

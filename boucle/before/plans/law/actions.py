@@ -11,10 +11,8 @@ from datetime import date, timedelta
 from itertools import chain
 from typing import Any
 
-from django.conf import settings
 from django.db import transaction
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, queries, rules
@@ -26,6 +24,7 @@ from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock as core_clock
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
@@ -150,7 +149,7 @@ class ClaimedReminder:
 @transaction.atomic
 def send_reminders() -> int:
     """Email coordinators about newly due deadlines; return the number of emails."""
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         claimed_reminders: defaultdict[User, list[ClaimedReminder]] = defaultdict(list)
         for claimed, people in _claim_reminders(chain(_list_due_clocks(), _list_upcoming_exercises())):
             for person in people:

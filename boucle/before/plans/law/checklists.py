@@ -6,7 +6,6 @@ from functools import lru_cache
 from pathlib import Path
 
 import orjson
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.enums import MilestoneType
@@ -14,6 +13,7 @@ from boucle.before.plans.law import regimes
 from boucle.before.plans.law.regimes import BilingualText, Checklist, LegalRegime, Version
 from boucle.before.town.enums import Content, Discipline
 from boucle.foundation.core import clock, formatting
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.situations.enums import Phase
 
 REGIMES_DIR = Path(__file__).resolve().parents[1] / "data" / "regimes"
@@ -59,7 +59,7 @@ def get_checklist_error(code: str, since: date) -> str:
 
 
 def localize(words: BilingualText) -> str:
-    return words.in_language(translation.get_language() or "fr")
+    return words.in_language(get_language_code())
 
 
 def parse_iso_date(value: str) -> date | None:

@@ -20,7 +20,7 @@ from boucle.foundation.core.fields import DateField
 ChecklistKey = tuple[str, date]
 WHOLE, PART, NO = "whole", "part", ""
 BELGIAN_MILESTONES = (MilestoneType.APPROVED, MilestoneType.MET, MilestoneType.PORTAL, MilestoneType.CALENDAR)
-FRENCH_MILESTONES = (MilestoneType.SENT, MilestoneType.DICRIM)
+FRENCH_MILESTONES = (MilestoneType.SENT, MilestoneType.DICRIM, MilestoneType.MAYORS)
 COVERAGE_CHOICES = (
     (NO, pgettext_lazy("point of the law", "no")),
     (PART, pgettext_lazy("point of the law", "in part")),

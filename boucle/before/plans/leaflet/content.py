@@ -105,9 +105,8 @@ def _build_panel(risks: Sequence[Risk]) -> Card:
 
 
 def _build_signal(town: Territory) -> Part:
-    if town.country == "BE":  # Belgium has dismantled its national sirens
-        text = _("The authorities warn by SMS, call or email. Sign up at be-alert.be.")
-        return Part("BE-Alert", blocks=[Prose(Markdown(text))])
+    if instead := town.national.alerting.without_sirens:
+        return Part(instead[0], blocks=[Prose(Markdown(str(instead[1])))])
     text = _(
         "Three rising and falling tones of 1 min 41 s: take shelter and listen to the radio. "
         "A steady tone of 30 s ends the alert."

@@ -6,7 +6,6 @@ from uuid import UUID
 
 from django.db import transaction
 from django.urls import reverse
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, events, queries, rules
@@ -18,6 +17,7 @@ from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -201,7 +201,7 @@ def _build_first_content(
         "section": section.contribution.reference,
         "variety": NoteType(type_),
         "revision": revision,
-        "language": get_language() or "fr",
+        "language": get_language_code(),
     }
 
 

@@ -10,6 +10,7 @@ from boucle.before.plans.enums import NoteResolution, NoteType, Speaker
 from boucle.before.plans.notes.engine import plain_text
 from boucle.foundation.core.fields import EmailField, LineField, TextField, textarea
 from boucle.foundation.core.form_keys import FormKeyField
+from boucle.foundation.core.languages import name_licence_lazy
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.forms import VersionedForm
@@ -70,8 +71,10 @@ class SubmitNoteForm(NoteForm, GuardedForm):
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
     consent = forms.BooleanField(
-        label=gettext_lazy(
-            "I agree to my note being published under the Licence Ouverte. I can withdraw it at any time."
+        label=name_licence_lazy(
+            gettext_lazy(
+                "I agree to my note being published under the licence %(licence)s. I can withdraw it at any time."
+            )
         ),
         error_messages={"required": gettext_lazy("Tick this box: nothing is sent without your consent.")},
     )

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from django.utils.text import capfirst
-from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from boucle.before.plans.attachments import pictures
 from boucle.before.plans.entries.queries import CallChainLink, EntryList, EntryRow
@@ -20,6 +20,7 @@ from boucle.before.plans.sheets import parts as sheets_parts
 from boucle.before.plans.templatetags.plans_active import after_start
 from boucle.before.town.models import Entry, Risk, Role
 from boucle.before.town.records.queries import format_value
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.core.text import fold
 from boucle.foundation.documents import blocks
 from boucle.foundation.documents.blocks import Block, Markdown, Part
@@ -177,7 +178,7 @@ def list_message_blocks(rows: Iterable[EntryRow]) -> Iterator[blocks.Message]:
 def _list_message_tags(message: Message) -> Iterator[str]:
     tags = (format_value(message, "channel"), format_value(message, "hazard"))
     yield from (each for each in tags if each)
-    if message.language[:2] != (get_language() or "fr")[:2]:
+    if message.language[:2] != get_language_code():
         yield message.language
     if message.needs_review:
         yield _("To review: the instructions have changed")

@@ -11,6 +11,7 @@ from boucle.before.plans.forms import MemberField
 from boucle.before.plans.models import Measure, Section
 from boucle.before.plans.sections.tree import PlanTree
 from boucle.before.town.enums import Content, Discipline
+from boucle.foundation.core.countries.widgets import HazardSelect
 from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.forms import ModelForm
@@ -43,6 +44,7 @@ class SectionForm(VersionedForm):
         label=gettext_lazy("Hazard"),
         required=False,
         choices=[("", pgettext_lazy("hazard", "all hazards")), *Hazard.choices],
+        widget=HazardSelect,
     )
     discipline = forms.ChoiceField(
         label=gettext_lazy("Role or discipline"),

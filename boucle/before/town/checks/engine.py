@@ -4,13 +4,13 @@ from datetime import date
 
 from dateutil.relativedelta import relativedelta
 
+from boucle.foundation.core import countries
+
 TERM_YEARS = 6
-# A day by which new municipal councils had taken office. France votes in March, and Belgium in October.
-COUNCILS_INSTALLED = {"FR": date(2026, 4, 1), "BE": date(2024, 12, 10)}
 
 
 def find_last_election(country: str, today: date) -> date:
-    if (known := COUNCILS_INSTALLED.get(country)) is None:
+    if (known := countries.find(country).councils_installed) is None:
         return date.min
     day = known.replace(year=today.year - (today.year - known.year) % TERM_YEARS)
     return day if day <= today else day - relativedelta(years=TERM_YEARS)

@@ -15,6 +15,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from boucle.before.town.exposure import engine, queries
 from boucle.commons.maps.queries import drawing
 from boucle.foundation.core import isolation, text, tiles
+from boucle.foundation.core.countries.widgets import HazardSelect
 from boucle.foundation.core.errors import TranslatableError
 from boucle.foundation.core.fields import DocumentField, LineField
 from boucle.foundation.core.languages import site_language
@@ -36,7 +37,9 @@ class NamedZoneForm(forms.Form):
 
 
 class ZoneForm(NamedZoneForm):
-    hazard = forms.ChoiceField(label=gettext_lazy("Hazard"), choices=Hazard.choices, initial=Hazard.FLOOD)
+    hazard = forms.ChoiceField(
+        label=gettext_lazy("Hazard"), choices=Hazard.choices, initial=Hazard.FLOOD, widget=HazardSelect
+    )
     file = DocumentField(
         label=gettext_lazy("Zipped Shapefile or GeoJSON"),
         help_text=gettext_lazy("Instead of drawing: the prefecture’s file, as you received it."),

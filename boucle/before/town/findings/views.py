@@ -51,7 +51,7 @@ def suggestion_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         "groups": [(title, list(own)) for title, own in groupby(shown, lambda each: HEADINGS[each.suggestion.kind])],
         "aside": aside[: 3 * MAX_LINES],
         "later_count": len(pending) - len(shown),
-        "hazards": Hazard.choices,
+        "hazards": Hazard.list_local(),
         "has_map": any(each.mark for each in shown),
         "is_loading": loads.filter(status__in=(LoadStatus.QUEUED, LoadStatus.RUNNING)).exists(),
     }

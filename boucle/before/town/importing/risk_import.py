@@ -108,14 +108,9 @@ def import_risks(*, entry_set: EntrySet, user: User | None, file: BinaryIO, is_d
     Raises if the country has no register or the file is not that register.
     """
     locking.check_can_edit(entry_set, user)
-    if entry_set.town.country == "BE":
-        message = _(
-            "Belgium publishes no national list of the risks of each municipality: write them here one by one, from"
-            " your own inventory of risks."
-        )
-        raise NotAllowedError(message)
-    if entry_set.town.country != "FR":
-        raise NotAllowedError(_("No national list of risks is available for this country: enter them one by one."))
+    country = entry_set.town.national
+    if not country.has_risk_register:
+        raise NotAllowedError(str(country.risk_register))
     rows = parse_gaspar_file(file)
     risk_importer = RiskImporter(entry_set, rows)
     report = Report[bool]()

@@ -10,7 +10,6 @@ from typing import Any
 from django.forms import ChoiceField
 from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
-from django.utils.translation import override
 
 from boucle.before.town.importing import corrections, directory_import, places, publication
 from boucle.before.town.importing.row_parser import (
@@ -30,6 +29,7 @@ from boucle.commons.imports import sheets
 from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.foundation import files
 from boucle.foundation.core import text
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.files.cells import scalars
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.personal_data.enums import ImportedList
@@ -417,7 +417,7 @@ def _has_choices(form_field: Any) -> bool:
 def _get_choice_labels(form_field: Any) -> dict[str, list[str]]:
     choices: dict[str, list[str]] = {}
     for language in CHOICE_LANGUAGES:
-        with override(language):
+        with use_language(language):
             for value, label in form_field.choices:
                 if value:
                     choices.setdefault(str(value), []).append(str(label))

@@ -210,10 +210,7 @@ def import_list(request: MemberRequest, entry_set: EntrySet, **context: Any) -> 
         raise Http404
     is_national = entry_set.type.content == Content.RISKS
     user = request.user
-    lede = _(
-        "The national list of the risks of each commune: in France the file “risques” of GASPAR, from Géorisques. Only"
-        " the communes of this plan are taken."
-    )
+    lede = entry_set.town.national.risk_register
     return import_page(
         request,
         NationalImporter(entry_set, user)

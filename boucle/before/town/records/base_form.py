@@ -15,6 +15,7 @@ from boucle.before.town.records.sets import EntrySet
 from boucle.before.town.records.succession import NameChangeMixin, complete_details
 from boucle.foundation.core import text
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.countries.widgets import HazardSelect
 from boucle.foundation.core.fields import PhoneField
 from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.text import fold
@@ -57,6 +58,8 @@ class EntryForm(AddressMixin, NameChangeMixin, forms.ModelForm):  # type: ignore
             self.fields[words] = AddressField(required=self.fields[words].required)
         if self.type.has_contact:
             self.fields.update(_build_contact_fields())
+        if isinstance(hazard := self.fields.get("hazard"), forms.ChoiceField):
+            hazard.widget = HazardSelect(choices=hazard.widget.choices)
         self.configure_fields()
         self.customize_fields()
 

@@ -3,48 +3,29 @@
 import re
 from collections.abc import Collection
 
-from django.utils.translation import gettext as _
-
 from boucle.before.town.enums import FindingKind
 from boucle.before.town.findings.engine import find_service
 from boucle.before.town.models import Finding, Role
 from boucle.before.town.records import queries
-from boucle.foundation.core import phones
+from boucle.foundation.core import countries, phones
 from boucle.foundation.core.text import fold
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
 
 Number = tuple[str, str]  # whose it is, and the number
-NATIONAL: dict[str, tuple[Number, ...]] = {
-    "FR": (
-        ("Numéro d’urgence européen", "112"),
-        ("Sapeurs-pompiers", "18"),
-        ("SAMU", "15"),
-        ("Police ou gendarmerie", "17"),
-        ("Urgences par SMS (personnes sourdes ou malentendantes)", "114"),
-        ("Urgence sécurité gaz (GRDF)", "0 800 47 33 33"),
-    ),
-    "BE": (
-        ("Centrale d’urgence (pompiers, ambulance)", "112"),
-        ("Police (urgences)", "101"),
-        ("Tempête ou inondation, sans danger de mort", "1722"),
-        ("Centre Antipoisons", "070 245 245"),
-    ),
-}
-NATIONAL_PHONES = frozenset(phone for listed in NATIONAL.values() for _name, phone in listed)
+NATIONAL_PHONES = frozenset(phone for each in countries.BY_CODE.values() for _name, phone in each.emergency.directory)
 DUTY_LINE = re.compile(r"astreinte( (inter)?communale| de la (commune|mairie))?|duty line")  # a whole, folded function
 
 
 def list_public_numbers(town: Territory) -> list[Number]:
-    return [*filter(None, [find_hall_number(town)]), *NATIONAL.get(town.country, ())]
+    return [*filter(None, [find_hall_number(town)]), *town.national.emergency.directory]
 
 
 def find_hall_number(town: Territory) -> Number | None:
     """The town hall's is the only row of the directory that is public."""
     if (hall := queries.find_town_hall(town)) is None:
         return None
-    name = _("Municipal offices") if town.country == "BE" else _("Town hall")
-    return name, phones.format_for_display(hall.public_phone, town.country)
+    return str(town.national.hall), phones.format_for_display(hall.public_phone, town.country)
 
 
 def is_duty_line(row: Role) -> bool:
@@ -64,7 +45,7 @@ def map_duty_lines(town_ids: Collection[int]) -> dict[int, str]:
 
 
 def list_outside_numbers(town: Territory) -> list[Number]:
-    return [*list_partner_lines(town), *NATIONAL.get(town.country, ())]
+    return [*list_partner_lines(town), *town.national.emergency.directory]
 
 
 def list_partner_lines(town: Territory) -> list[Number]:

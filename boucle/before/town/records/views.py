@@ -103,7 +103,7 @@ def _update_from_form(request: MemberRequest, form: EntryForm, entry: Entry) -> 
 def _render_form(request: MemberRequest, form: EntryForm, entry: Entry | None = None, lede: str = "") -> HttpResponse:
     entry_set = form.entry_set
     # Disciplines are Belgian.
-    if entry_set.town.country != "BE" and "discipline" in form.fields and not form["discipline"].value():
+    if not entry_set.town.national.has_disciplines and "discipline" in form.fields and not form["discipline"].value():
         del form.fields["discipline"]
     contact_id = getattr(entry, "contact_id", None)
     context = {

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from boucle.before.town.models import HazardZone, Refuge, Sector
 from boucle.before.town.records.queries import select_records
 from boucle.before.town.sectors import queries
+from boucle.foundation.core.countries.widgets import HazardSelect
 from boucle.foundation.core.fields import LineField, textarea
 from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.situations.enums import Hazard
@@ -50,6 +51,7 @@ class SectorForm(StreetRowsMixin, forms.Form):
         super().__init__(*args, **options)
         self.address_territory = town
         fields: dict[str, Any] = self.fields
+        fields["hazard"].widget = HazardSelect()
         fields["hazard"].choices = [("", _("Any")), *((each.value, capfirst(each.label)) for each in Hazard)]
         fields["zone"].queryset = HazardZone.objects.filter(town=town)
         fields["zone"].empty_label = _("Some streets")

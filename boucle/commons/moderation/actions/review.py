@@ -8,11 +8,12 @@ from django.conf import settings
 from django.core import signing
 from django.db.models import Q, QuerySet
 from django.urls import reverse
-from django.utils import timezone, translation
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.enums import Origin, Reason, State, Verb
@@ -120,7 +121,7 @@ def archive_unconfirmed() -> int:
         if _send_notice_and_check_elapsed(contribution)
     ]
     for contribution in unconfirmed:
-        with translation.override(contribution.language):
+        with use_language(contribution.language):
             note = _("Archived automatically because it was not confirmed. One click restores it.")
         lifecycle_actions.archive(contribution=contribution, by=rules.SYSTEM, reason=Reason.OUTDATED, note=note)
     return len(unconfirmed)

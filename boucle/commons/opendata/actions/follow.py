@@ -10,7 +10,6 @@ from urllib.parse import unquote, urlsplit
 
 from django.conf import settings
 from django.db import transaction
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.commons.opendata import rules
@@ -21,6 +20,7 @@ from boucle.commons.opendata.queries import followed as followed_queries
 from boucle.commons.opendata.queries import imports
 from boucle.foundation.core import background, clock, http_client, http_errors
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories import actions as territories_actions
 
@@ -90,7 +90,7 @@ def start_refresh_thread() -> int:
 
 
 def refresh_due_files() -> None:
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         for followed in followed_queries.list_due():
             rows = FollowedFile.objects.filter(pk=followed.pk)
             if not rows.filter(tried_at=followed.tried_at).update(tried_at=clock.now()):

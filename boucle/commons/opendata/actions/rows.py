@@ -9,7 +9,6 @@ from uuid import UUID
 
 from django.forms import Form, MultipleChoiceField
 from django.utils.dates import WEEKDAYS_ABBR
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.commons.imports import sheets
@@ -23,6 +22,7 @@ from boucle.commons.opendata.queries import imports
 from boucle.commons.opendata.queries.communes import CommuneResolver
 from boucle.foundation import files
 from boucle.foundation.core import phones
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.core.text import truncate
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import confidentiality, statuses, weekly_hours
@@ -70,7 +70,7 @@ class RowImporter:
         self.checker = RowChecker(run, self.communes)
         self.choices = imports.get_choice_labels(run.kind)
         self.theme_names = imports.list_theme_names(run.situation)
-        self.theme_labels = {theme.slug: theme.names[get_language() == "en"] for theme in self.theme_names}
+        self.theme_labels = {theme.slug: theme.names[get_language_code() == "en"] for theme in self.theme_names}
         shared = frozenset(run.namesakes)
         columns = run.ordered_mapping
         readable = (row for row in rows if row.problem in ImportRow.READABLE)
@@ -433,7 +433,7 @@ def _list_hours_notes(expression: str, written: Sequence[str]) -> list[str]:
 
 
 def _format_hours(expression: str) -> str:
-    return _translate_hours(expression, get_language())
+    return _translate_hours(expression, get_language_code())
 
 
 @lru_cache(maxsize=512)

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from boucle.commons.opendata import rules
 from boucle.commons.opendata.actions.columns import HEADING_COLUMN, ColumnGuesser
 from boucle.commons.opendata.engine import drafts, mapping, privacy, synonyms
-from boucle.commons.opendata.enums import OPEN_LICENCE, Stage
+from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports, sources
 from boucle.foundation import files
@@ -21,6 +21,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.languages import get_country
 from boucle.foundation.files.cells import confidentiality
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -102,7 +103,7 @@ def _parse_table(file: BinaryIO, name: str, sheet: str) -> files.Table:
 
 def _guess_licence(raw: str) -> str:
     folded = text.fold(raw)
-    return next((licence for word, licence in LICENCES.items() if word in folded), OPEN_LICENCE)
+    return next((licence for word, licence in LICENCES.items() if word in folded), get_country().licence.code)
 
 
 def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:

@@ -2,9 +2,8 @@
 
 from typing import Any
 
-from django.utils import translation
-
 from boucle.commons.opendata.api import openapi_schema
+from boucle.foundation.core.languages import use_language
 
 HEAD = """# API
 
@@ -22,7 +21,7 @@ Generated from the code, and checked by tests/docs/test_opendata.py (`BOUCLE_WRI
 
 def render_markdown() -> str:
     """Render the API reference, always in English."""
-    with translation.override("en"):
+    with use_language("en"):
         schema = openapi_schema.build_schema()
         operations = [
             _render_operation(path, verb, content)

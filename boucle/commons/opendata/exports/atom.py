@@ -8,9 +8,9 @@ from xml.etree import ElementTree as Xml
 
 from django.utils.translation import gettext as _
 
-from boucle.commons.opendata.enums import OPEN_LICENCE
 from boucle.commons.opendata.exports import columns
 from boucle.commons.opendata.queries.records import Record
+from boucle.foundation.core.languages import get_country, name_licence
 
 MAX_ENTRIES = 50
 UNKNOWN_LICENCE = "NOASSERTION"  # SPDX
@@ -36,7 +36,7 @@ def render_feed(
     )
     add_element(root, "link", rel="self", type="application/atom+xml", href=feed_url)
     add_element(root, "link", rel="alternate", type="text/html", href=page)
-    add_element(root, "rights", _("Licence Ouverte 2.0 unless an entry says otherwise"))
+    add_element(root, "rights", name_licence(_("%(licence)s unless an entry says otherwise")))
     add_element(root, "generator", "Boucle")
     add_element(add_element(root, "author"), "name", "Boucle")
     for record in entries:
@@ -54,7 +54,7 @@ def _add_entry(root: Xml.Element, record: Record) -> None:
     if record.theme:
         add_element(entry, "category", term=record.theme)
     add_element(entry, "summary", record.text)
-    if record.licence != OPEN_LICENCE:
+    if record.licence != get_country().licence.code:
         is_known = record.licence != UNKNOWN_LICENCE
         add_element(entry, "rights", record.licence if is_known else _("Licence not specified: ask the authors"))
     if record.lat is not None:

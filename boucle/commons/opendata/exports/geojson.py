@@ -6,16 +6,16 @@ from typing import Any
 import orjson
 from django.utils.translation import gettext as _
 
-from boucle.commons.opendata.enums import LICENCE_URL
 from boucle.commons.opendata.exports import columns
 from boucle.commons.opendata.queries.records import Record
+from boucle.foundation.core.languages import get_country, name_licence
 
 FEATURES_PER_CHUNK = 100  # about 64 kB
 ORJSON_OPTIONS = orjson.OPT_UTC_Z | orjson.OPT_OMIT_MICROSECONDS
 
 
 def stream(records: Iterable[Record]) -> Iterator[bytes]:
-    head = {"type": "FeatureCollection", "licence": LICENCE_URL, "attribution": get_attribution()}
+    head = {"type": "FeatureCollection", "licence": get_country().licence.url, "attribution": get_attribution()}
     yield orjson.dumps(head)[:-1] + b',"features":['
     separator = b""
     batch: list[dict[str, Any]] = []
@@ -29,7 +29,7 @@ def stream(records: Iterable[Record]) -> Iterator[bytes]:
 
 
 def get_attribution() -> str:
-    return _("Listings published with Boucle, Licence Ouverte 2.0 unless a listing says otherwise")
+    return name_licence(_("Listings published with Boucle, %(licence)s unless a listing says otherwise"))
 
 
 def _build_feature(record: Record) -> dict[str, Any]:

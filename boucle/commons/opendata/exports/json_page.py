@@ -6,13 +6,13 @@ from urllib.parse import urlencode
 import orjson
 from django.http import HttpRequest
 
-from boucle.commons.opendata.enums import LICENCE_URL
 from boucle.commons.opendata.exports import columns, geojson
 from boucle.commons.opendata.queries import records
 from boucle.commons.search.global_search import results
 from boucle.commons.search.global_search.filters import GlobalFilter
 from boucle.commons.search.lists import pagination
 from boucle.commons.search.lists.filters import BaseFilter, Filter
+from boucle.foundation.core.languages import get_country
 
 PRESERVED_PARAMETERS = ("territory", "kind", "format")  # query parameters that are not part of a filter
 
@@ -31,7 +31,7 @@ def serialize_page(request: HttpRequest, search_filter: BaseFilter) -> dict[str,
         "items": [columns.serialize_record(record) for record in records.list_page_records(page)],
         "next": _build_page_url(request, page.next),
         "previous": _build_page_url(request, page.previous),
-        "licence": LICENCE_URL,
+        "licence": get_country().licence.url,
         "attribution": geojson.get_attribution(),
     }
 

@@ -2,9 +2,8 @@
 
 from collections.abc import Sequence
 
-from django.utils import translation
-
 from boucle.commons.opendata.exports import columns
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.registry import Column
 
@@ -18,7 +17,7 @@ in CSV a list is separated by `|`.
 
 
 def render_markdown() -> str:
-    with translation.override("en"):
+    with use_language("en"):
         tables = [_render_columns_table("Every kind", columns.SHARED_COLUMNS)]
         kinds = sorted(registry.KINDS.values(), key=lambda kind: kind.number)
         tables += [_render_columns_table(f"Kind `{kind.code}`", kind.columns) for kind in kinds if kind.url_name]

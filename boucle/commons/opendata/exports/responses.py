@@ -7,7 +7,6 @@ from typing import Any
 
 from django.core.exceptions import BadRequest, PermissionDenied
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
-from django.utils import translation
 from django.utils.cache import get_conditional_response
 from django.utils.translation import gettext as _
 
@@ -18,6 +17,7 @@ from boucle.commons.search.enums import Sort
 from boucle.commons.search.lists import filters
 from boucle.commons.search.lists.filters import BaseFilter
 from boucle.foundation.core import clock, csv_writer, downloads, page_cache
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 
 FORMATS = {
@@ -84,7 +84,7 @@ def _compute_etag(request: HttpRequest, search_filter: BaseFilter) -> str:
     """
     now = clock.now()
     period = f"{now:%Y-%m-%dT%H:%M}" if search_filter.is_open_now else f"{now:%Y-%m-%d}"
-    parts = [request.get_full_path(), translation.get_language() or "", str(search_filter.territory.revision), period]
+    parts = [request.get_full_path(), get_language_code(), str(search_filter.territory.revision), period]
     return 'W/"' + hashlib.sha256("\n".join(parts).encode()).hexdigest()[:24] + '"'
 
 
@@ -128,7 +128,7 @@ def _atom_response(request: HttpRequest, search_filter: BaseFilter) -> HttpRespo
             title=_format_feed_title(search_filter),
             feed_url=request.build_absolute_uri(),
             page=request.build_absolute_uri("?" + page.urlencode()),
-            language=translation.get_language() or "fr",
+            language=get_language_code(),
             updated=clock.now().replace(hour=0, minute=0, second=0),
         )
     )

@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 from django.db.models import Count, Q, QuerySet
 from django.utils.module_loading import import_string
-from django.utils.translation import get_language, gettext, override
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from boucle.commons.opendata.engine import mapping, synonyms
@@ -15,6 +15,7 @@ from boucle.commons.opendata.engine.cells import truncate_title
 from boucle.commons.opendata.enums import RUNNING_STAGES, Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation.core import text
+from boucle.foundation.core.languages import get_language_code, use_language
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import Origin, State
 from boucle.foundation.lifecycle.models import Contribution
@@ -71,7 +72,7 @@ def get_choice_labels(kind: str) -> dict[str, dict[str, list[str]]]:
     }
     choices: dict[str, dict[str, list[str]]] = {name: {} for name in listed if name not in EXCLUDED_FIELDS}
     for language in ("fr", "en"):
-        with override(language):
+        with use_language(language):
             for name, labels_by_value in choices.items():
                 for value, label in listed[name].choices:
                     labels_by_value.setdefault(str(value), []).append(str(label))
@@ -159,7 +160,7 @@ def list_guessed_themes(run: ImportRun) -> dict[str, str]:
     themes = list_theme_names(run.situation)
     names = {theme.slug: theme.names for theme in themes}
     return {
-        category: names[slug][get_language() == "en"]
+        category: names[slug][get_language_code() == "en"]
         for category, slug in run.themes.items()
         if category
         and slug in names

@@ -9,7 +9,7 @@ from typing import Any
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 from django.urls import reverse
-from django.utils import formats, timezone, translation
+from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods, require_safe
@@ -27,6 +27,7 @@ from boucle.commons.search.lists.choices import Choice, build_choices, list_choi
 from boucle.commons.search.lists.conditions import COUNT_LIMIT
 from boucle.commons.search.lists.pagination import RowBatch
 from boucle.foundation.core import form_pages, page_cache
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.figures.engine.bars import BarChart, Series
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.guard import actions as guard_actions
@@ -251,5 +252,5 @@ def _save_search_from_form(form: BaseSubscriptionForm, search_filter: GlobalFilt
         search_filter=search_filter,
         email=form.cleaned_data["email"],
         rhythm=Frequency(form.cleaned_data["rhythm"]),
-        language=(translation.get_language() or "fr")[:2],
+        language=get_language_code(),
     )

@@ -22,6 +22,7 @@ from boucle.during.crisis.instructions import responses
 from boucle.during.crisis.models import PublicAlert, Shelter
 from boucle.during.crisis.shelters.queries import list_real_shelters
 from boucle.foundation.core import clock, formatting, sms
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.sms import links
 from boucle.foundation.sms import queries as sms_queries
@@ -240,7 +241,7 @@ def build_page_url(slug: str) -> str:
 
 
 def get_page_language() -> str:
-    return (translation.get_language() or "fr")[:2]
+    return get_language_code()
 
 
 def _use_language(language: str) -> translation.override:

@@ -27,7 +27,6 @@ CAP_CONTENT_TYPE = "application/cap+xml"
 CAP_NAMESPACE = "urn:oasis:names:tc:emergency:cap:1.2"
 INVALID_XML_CHARS = re.compile("[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 EPOCH = datetime.fromtimestamp(0, UTC)  # `updated` of an empty feed
-GEOCODE_NAMES = {"FR": "INSEE", "BE": "NIS"}  # official commune code lists
 MAX_GEOCODES = 150
 METRES_PER_KM = 1000
 
@@ -127,10 +126,10 @@ def _add_communes(area: Xml.Element, alert: PublicAlert) -> None:
     for commune in covered:
         if not own_outline and _is_point_only(commune, outlines):
             _add_text(area, "circle", _format_commune_circle(commune))
-    coded = [each for each in covered if each.country in GEOCODE_NAMES]
+    coded = [each for each in covered if each.national.geocode]
     for commune in coded if len(coded) <= MAX_GEOCODES else ():
         geocode = Xml.SubElement(area, "geocode")
-        _add_text(geocode, "valueName", GEOCODE_NAMES[commune.country])
+        _add_text(geocode, "valueName", commune.national.geocode)
         _add_text(geocode, "value", commune.code.removeprefix("BE-"))
 
 

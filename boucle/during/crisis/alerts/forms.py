@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django import forms
+from django.conf import settings
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -18,6 +19,7 @@ from boucle.during.crisis.geometry import areas, shapes
 from boucle.during.crisis.instructions import responses
 from boucle.during.crisis.maps.fields import add_hazard_zone_field
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.countries.widgets import HazardSelect
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField
 from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.params import parse_int
@@ -56,7 +58,7 @@ class PresetStepsField(forms.MultipleChoiceField):
 class AlertForm(StreetRowsMixin, forms.Form):
     uid = FormKeyField()
     seen = SeenField(required=False)  # the draft's `written_at`
-    event = forms.ChoiceField(label=gettext_lazy("Event"))
+    event = forms.ChoiceField(label=gettext_lazy("Event"), widget=HazardSelect)
     headline = LineField(
         label=gettext_lazy("Title"),
         help_text=gettext_lazy("Default: the danger and the place."),
@@ -132,7 +134,8 @@ class AlertForm(StreetRowsMixin, forms.Form):
         super().__init__(*args, **options)
         self.place = self.address_territory = place
         self.evacuated = evacuated or {}
-        self.main, *self.others = phrases.list_languages(place.country)
+        first = filter(None, [self.initial.get("main_language"), *place.languages])
+        self.main, *self.others = phrases.list_languages(list(dict.fromkeys(first)))
         language = initial_data.get_preset_language()
         self.set_choices("event", [("", "—"), *phrases.list_presets("events", language)])
         ends = {phrases.ALL_CLEAR, phrases.GO_HOME}
@@ -140,6 +143,8 @@ class AlertForm(StreetRowsMixin, forms.Form):
         steps = [step for step in phrases.list_presets("steps", language) if is_end or step[0] not in ends]
         self.set_choices("ready", steps)
         self.set_choices("languages", self.others)
+        for name in ("headline", "steps", "description") if self.main[0] != settings.LANGUAGE_CODE else ():
+            self.fields[name].label = f"{self.fields[name].label} ({self.main[1]})"
         for code, name in self.others:
             self.fields[f"headline_{code}"] = LineField(
                 label=name, max_length=initial_data.MAX_HEADLINE_LENGTH, required=False

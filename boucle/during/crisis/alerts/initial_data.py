@@ -5,8 +5,6 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from django.utils import translation
-
 from boucle.before.plans.entries import presets
 from boucle.before.plans.entries.presets import PresetMessage
 from boucle.before.plans.interview import model_text
@@ -20,7 +18,7 @@ from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert, Room, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock
-from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.core.languages import get_language_code, site_gettext
 from boucle.foundation.core.page_cache import cache_control
 from boucle.foundation.core.text import fold, tokenize
 from boucle.foundation.territories.models import Territory
@@ -35,7 +33,7 @@ HEADLINE_SENTENCES = 2  # a preset's first sentences become the headline, and th
 
 
 def get_preset_language() -> str:
-    code = (translation.get_language() or "fr")[:2]
+    code = get_language_code()
     return code if code in phrases.load_phrases()["languages"] else "en"
 
 
@@ -56,8 +54,8 @@ def find_hazard(room: Room) -> str:
 
 
 def _list_languages(territory: Territory) -> list[str]:
-    """Return the country's other languages, and those that subscribers chose."""
-    main, *usual = phrases.COUNTRY_LANGUAGES.get(territory.country, phrases.DEFAULT_LANGUAGES)
+    """Return the territory's other languages, and those that subscribers chose."""
+    main, *usual = territory.languages
     others = AlertSubscriber.objects.filter(match_within([territory.pk]), confirmed_at__isnull=False)
     chosen = set(others.exclude(language__in=[main, *usual]).order_by().values_list("language", flat=True).distinct())
     return [*usual, *(code for code in phrases.load_phrases()["languages"] if code in chosen)]
@@ -82,7 +80,7 @@ def with_open_shelters(room: Room, initial: dict[str, Any]) -> dict[str, Any]:
     """
     shelters = shelters_queries.list_available(room)
     names = [shelters_queries.format_place(each, room.situation.territory) for each in shelters[:MAX_SHELTERS]]
-    main = phrases.list_languages(room.situation.territory.country)[0][0]
+    main = initial.get("main_language") or room.situation.territory.languages[0]
     fields = {"steps": main} | {f"steps_{code}": code for code in initial.get("languages", ()) if code != main}
     result = without_shelters(initial)
     for name, language in fields.items():
@@ -151,20 +149,20 @@ def build_new_initial(room: Room, message: PresetMessage | None) -> dict[str, An
 
 
 def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:
-    country = room.situation.territory.country
-    main = phrases.list_languages(country)[0][0]
-    language = message.language[:2]
-    is_main = language == main or language not in phrases.load_phrases()["languages"]
+    main = room.situation.territory.languages[0]
+    language = message.language[:2] if message.language[:2] in phrases.load_phrases()["languages"] else main
     initial = build_blank_initial(room)
     event = message.hazard or initial["event"]
-    for code, text in model_text.translate_alert(message.text).items():
-        if code in initial["languages"]:
-            initial |= {**_split_message(text, f"_{code}"), "translated_from": message.text}
+    wanted = {main, *initial["languages"]}
+    texts = {code: text for code, text in model_text.translate_alert(message.text).items() if code in wanted}
+    texts[language] = message.text
+    for code, text in texts.items():
+        initial |= _split_message(text, "" if code == main else f"_{code}")
     return {
         **initial,
+        "translated_from": texts.get(main, "") if len(texts) > 1 else "",
         "event": event if event in phrases.load_phrases()["events"] else phrases.OTHER_EVENT,
-        **_split_message(message.text, "" if is_main else f"_{language}"),
-        "languages": list({*initial["languages"], *([] if is_main else [language])}),
+        "languages": list({*initial["languages"], language} - {main}),
     }
 
 
@@ -181,7 +179,7 @@ def _split_message(text: str, suffix: str) -> dict[str, str]:
 def list_stale_translations(initial: Mapping[str, Any], data: Mapping[str, Any]) -> list[str]:
     """Return the translation fields that are out of date.
 
-    A field is out of date if it still holds the preset translation although the French text was edited.
+    A field is out of date if it still holds the preset translation although the main text was edited.
     """
     written = " ".join(tokenize(f"{data.get('headline', '')} {data.get('steps', '')}"))
     if all(" ".join(tokenize(each)) in written for each in SENTENCE_BREAK.split(initial.get("translated_from", ""))):
@@ -213,6 +211,7 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
         "ready": steps,
         "steps": _format_custom_steps(first, steps),
         "description": first["description"],
+        "main_language": first["language"],  # the commune's may have changed since
         "languages": [text["language"] for text in others],
         "communes": communes,
         "polygon": alert.polygon,

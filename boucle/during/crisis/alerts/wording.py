@@ -43,7 +43,7 @@ class Wording:
 
     def write(self, answer: Answer, homes: Sequence[Address], language: str, *, adds_end: bool = False) -> OwnMessage:
         """The `homes` all have this answer. With `adds_end`, it adds that an order has ended. It has no sender yet."""
-        language = language if language in phrases.load_phrases()["languages"] else phrases.DEFAULT_LANGUAGES[0]
+        language = language if language in phrases.load_phrases()["languages"] else phrases.DEFAULT_LANGUAGE
         if answer.instruction == Instruction.NONE:
             title = phrases.get_phrase("no_order", language)
             streets = _name_streets(homes)
@@ -182,7 +182,7 @@ def _list_places(order: Order, homes: Sequence[Address], language: str) -> list[
 
 
 def _format_row(stretch: Stretch, language: str) -> str:
-    if language == phrases.DEFAULT_LANGUAGES[0] or not (stretch.side or stretch.has_range):
+    if language == phrases.DEFAULT_LANGUAGE or not (stretch.side or stretch.has_range):
         return stretch.label
     last = str(stretch.last) if stretch.has_end else "…"
     numbers = "-".join(dict.fromkeys([str(stretch.first or 1), last])) if stretch.has_range else ""

@@ -16,15 +16,19 @@ ORDERS = {
         r"|quittez (?:\w+ )?(?:l[ae]s?|votre|vos) (?:zone|secteur|quartier|lieu|logement|domicile|maison|habitation))"
         r"|(?<!ne )\bpartez (?:vers|a pied|tout de suite|immediatement)"
         r"|^\W*evacuation (?:d[eu]s?\b|d\W|:)"
+        r"|\b(?:evakuieren sie|verlassen sie (?:\w+ )?(?:das|ihr|die|ihre) (?:gebiet|haus|wohnung|zone)"
+        r"|verlaat (?:\w+ )?(?:het|de|uw|je) (?:gebied|huis|woning|zone))"
     ),
     SHELTER: re.compile(
         r"\b(?:abritez|confinez|enfermez).vous|\bmontez a l.etage|\bstay (?:inside|indoors)|\btake shelter"
         r"|\b(?:restez|rentrez|mettez.vous) (?:a l.(?:abri|interieur)|chez vous|dans un)"
+        r"|\bbleiben sie (?:drinnen|zu hause|im (?:haus|gebaude))|\b(?:blijf|ga naar) binnen|\bblijf thuis"
     ),
 }
 NOT_AN_ORDER = re.compile(
     r"\b(?:n.evacuez|ne quittez|do not|don.t|sur ordre|only (?:when|on)|(?<!even )if|(?<!meme )si|en cas d\w?"
-    r"|prepar\w+|prets?|(?:pas d|aucun|attendez l|sans).ordre|levee?|lifted|fin de|terminee?|annulee?)\b"
+    r"|prepar\w+|prets?|(?:pas d|aucun|attendez l|sans).ordre|levee?|lifted|fin de|terminee?|annulee?"
+    r"|nicht|niet|wenn|falls|indien|auf anordnung|op bevel)\b"
 )
 AWAITS_ORDER = re.compile(
     r"\b(?:n.evacuez|ne (?:partez|quittez)|(?:evacu\w+|leave|partez) (?:seulement|uniquement|only))\b"

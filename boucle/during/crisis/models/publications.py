@@ -3,7 +3,6 @@
 from django.conf import settings
 from django.db import models
 from django.db.models import F, Q
-from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.enums import (
@@ -17,6 +16,7 @@ from boucle.during.crisis.models.room import Room
 from boucle.during.crisis.models.street_lists import StreetList
 from boucle.during.crisis.models.zones import Zone
 from boucle.foundation.core import clock, ids
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
 
@@ -145,7 +145,7 @@ class PublicAlert(StreetList):
     @property
     def headline(self) -> str:
         """The headline in the page's language if it was translated, else as it was written."""
-        language = (get_language() or "")[:2]
+        language = get_language_code()
         translated = (text for text in self.texts if text["language"] == language and not text.get("lacks_headline"))
         return str(next(translated, self.texts[0])["headline"])
 

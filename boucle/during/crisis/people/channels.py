@@ -11,7 +11,6 @@ from boucle.during.cases.models import Case
 from boucle.during.cases.queries import match_group, select_history
 from boucle.during.crisis.alerts import translations
 from boucle.during.crisis.alerts.display import AlertText, build_alert_text
-from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.engine.own_messages import OwnMessage
 from boucle.during.crisis.alerts.queries import find_order_alert, get_zone, says_to_stay
 from boucle.during.crisis.alerts.wording import Wording
@@ -95,8 +94,8 @@ def _describe_obstacles(case: Case) -> dict[str, Any]:
 
 
 def _list_languages(situation: Situation, case: Case, calls: list[AlertCall]) -> list[str]:
-    """Return the site's language, then those that the household chose."""
-    main = phrases.list_languages(situation.territory.country)[0][0]
+    """Return the commune's language, then those that the household chose."""
+    main = case.territory.languages[0]
     chosen = [call.subscriber.language for call in calls]
     if case.subscriber_id:
         chosen += AlertSubscriber.objects.filter(pk=case.subscriber_id).values_list("language", flat=True)

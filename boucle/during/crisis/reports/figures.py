@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 from django.conf import settings
 from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
-from django.utils import formats, timezone, translation
+from django.utils import formats, timezone
 from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext, pgettext_lazy
@@ -36,6 +36,7 @@ from boucle.during.crisis.reports import people
 from boucle.during.crisis.signals import queue
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import get_language_code, use_language
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -79,13 +80,13 @@ def _translate_all(text: Any) -> Translations:
     """Evaluate a lazy string in every site language, so that a report reads the same years later."""
     translations: Translations = {}
     for code, _name in settings.LANGUAGES:
-        with translation.override(code):
+        with use_language(code):
             translations[code] = str(text)
     return translations
 
 
 def pick_translation(text: Translations) -> str:
-    return text.get((translation.get_language() or "")[:2], text.get(settings.LANGUAGE_CODE[:2], ""))
+    return text.get(get_language_code(), text.get(settings.LANGUAGE_CODE[:2], ""))
 
 
 def format_value(value: float | None, unit: str, other: int) -> str:
@@ -365,7 +366,7 @@ def _build_fact_figures(room: Room) -> Iterator[Figure]:
     """Yield the other packages' statistics. They are read once in each language, because not all labels are lazy."""
     found = {}
     for code, _name in settings.LANGUAGES:
-        with translation.override(code):
+        with use_language(code):
             facts = registry.list_facts(room.situation)
             found[code] = [replace(each, what=str(each.what), unit=str(each.unit)) for each in facts]
     main = found[settings.LANGUAGE_CODE[:2]]

@@ -32,13 +32,6 @@ PUBLIC_URLS = {
     SourceType.GAUGE: "https://hubeau.eaufrance.fr/page/api-hydrometrie",
     SourceType.ECOWATT: "https://www.monecowatt.fr/",
 }
-OFFICIAL_SITES = {
-    "FR": [
-        ("Vigilance Météo-France", PUBLIC_URLS[SourceType.WEATHER]),
-        ("Vigicrues", PUBLIC_URLS[SourceType.FLOODS]),
-    ],
-    "BE": [("IRM", "https://www.meteo.be/"), ("BE-Alert", "https://www.be-alert.be/")],
-}
 
 
 @dataclass(frozen=True)
@@ -103,8 +96,8 @@ def list_unused_presets(territory: Territory, watched: Sequence[Source]) -> list
 
 
 def has_gauges(territory: Territory) -> bool:
-    return territory.country in ("FR", "BE")
+    return bool(territory.national.gauge_networks)
 
 
 def name_gauge_networks(territory: Territory) -> str:
-    return ", ".join(KIWIS_URLS) if territory.country == "BE" else "Hub’Eau"
+    return territory.national.gauge_networks

@@ -7,7 +7,6 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from django.db.models import Count, Exists, OuterRef, Q, QuerySet
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.enums import OFFICIAL_SOURCE_TYPES, CapSeverity, CapStatus, SourceType
@@ -17,6 +16,7 @@ from boucle.during.crisis.sources.engine import areas, kiwis, mastodon
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
@@ -66,7 +66,7 @@ def localize_alert(alert: ExternalAlert) -> LocalizedAlert:
 
 
 def _pick_translation(texts: Sequence[dict[str, str]]) -> dict[str, str]:
-    for language in ((translation.get_language() or "")[:2], "en"):
+    for language in (get_language_code(), "en"):
         for text in texts:
             if text["language"][:2] == language:
                 return text

@@ -24,6 +24,7 @@ from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.fields import DateTimeField, LineField, PhoneField
 from boucle.foundation.core.form_keys import FormKeyField
+from boucle.foundation.core.languages import get_country
 from boucle.foundation.core.text import fold
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Hazard, Nature
@@ -221,6 +222,7 @@ def _list_other_hazards(scenarios: list[Scenario], templates: list[Template]) ->
     """Return the choice of each hazard that no scenario or template stands for."""
     offered = {Hazard.OTHER.value, *(each.hazard for each in scenarios)}
     offered |= {TEMPLATE_HAZARDS.get(each.slug, "") for each in templates}
+    offered |= get_country().absent_hazards
     language = initial_data.get_preset_language()
     choices = [
         (HAZARD_PREFIX + each, phrases.get_event_label(each, language)) for each in Hazard.values if each not in offered

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from django import forms
-from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.during.initiatives import enums
 from boucle.during.initiatives.forms import hours
@@ -19,6 +19,7 @@ from boucle.foundation.core.fields import (
     URLField,
     textarea,
 )
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.territories.forms import PlaceForm
@@ -168,7 +169,7 @@ class InitiativeForm(PlaceForm, HoursForm):
             "starts_on": submitted["starts_on"].isoformat() if submitted["starts_on"] else None,
             "ends_on": submitted["ends_on"].isoformat() if submitted["ends_on"] else None,
             "territory": self.place.code,
-            "language": submitted["language"] or (get_language() or "fr")[:2],
+            "language": submitted["language"] or get_language_code(),
         }
 
 

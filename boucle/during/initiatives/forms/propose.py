@@ -10,6 +10,7 @@ from boucle.during.initiatives.forms.initiative import InitiativeForm
 from boucle.during.initiatives.forms.photos import PhotoForm
 from boucle.during.initiatives.forms.visitors import FreeTextForm
 from boucle.foundation.core.fields import EmailField, PhoneField, TextField, textarea
+from boucle.foundation.core.languages import name_licence_lazy
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.territories.forms import AddressChoiceForm
@@ -23,9 +24,11 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
     )
     phone = PhoneField(label=gettext_lazy("Telephone, kept private"), required=False)
     consent = forms.BooleanField(
-        label=gettext_lazy(
-            "I agree to my listing being published under the Licence Ouverte and to referents contacting me. I can "
-            "withdraw it at any time."
+        label=name_licence_lazy(
+            gettext_lazy(
+                "I agree to my listing being published under the licence %(licence)s and to referents contacting me. "
+                "I can withdraw it at any time."
+            )
         )
     )
     # The user has already seen the similar fiches.

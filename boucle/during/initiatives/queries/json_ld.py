@@ -2,9 +2,10 @@
 
 from typing import Any
 
+from boucle.foundation.core import countries
 from boucle.foundation.lifecycle.models import Contribution
 
-LICENCES = {"etalab-2.0": "https://www.etalab.gouv.fr/licence-ouverte-open-licence/"}
+LICENCES = {code: licence.url for code, licence in countries.LICENCES.items()}
 
 
 def build_service(contribution: Contribution, url: str) -> dict[str, Any]:

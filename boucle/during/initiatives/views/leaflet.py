@@ -7,7 +7,6 @@ from typing import Any
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import reverse
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
@@ -16,6 +15,7 @@ from boucle.during.initiatives import hours
 from boucle.during.initiatives.models import Initiative
 from boucle.during.initiatives.queries import fields, listing
 from boucle.foundation.core import clock, downloads, formatting, page_cache
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports as documents_exports
 from boucle.foundation.lifecycle.models import Contribution
@@ -53,7 +53,7 @@ def build_leaflet_response(title: str, chapters: Chapters, path: str, notes: Seq
     footer = _("As of %(day)s. Up to date at %(url)s · In danger? Call 112.")
     content = {
         "title": title,
-        "language": (get_language() or "fr")[:2],
+        "language": get_language_code(),
         "notes": notes,
         "footer": footer % {"day": formatting.format_date(clock.today()), "url": settings.ORIGIN.rstrip("/") + path},
         "chapters": [{"title": name, "entries": [_serialize_entry(each) for each in rows]} for name, rows in chapters],

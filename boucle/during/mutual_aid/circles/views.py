@@ -10,8 +10,8 @@ from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
-from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
@@ -20,6 +20,7 @@ from boucle.during.mutual_aid.models import Circle, CircleNote, Member
 from boucle.foundation.core import form_pages, ids, page_cache, tokens
 from boucle.foundation.core.fields import FlagField, IdField, LineField, TextField
 from boucle.foundation.core.forms import ButtonForm, CommandForm
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
@@ -204,7 +205,7 @@ def download_poster(request: HttpRequest, code: str) -> HttpResponse:
     circle = _get_member_or_404(request, code).circle
     url = build_shared_url(request, reverse("mutual_aid:circle", args=[circle.code]))
     content = {
-        "language": (get_language() or "fr")[:2],
+        "language": get_language_code(),
         "name": circle.name,
         "code": circle.code,
         "address": build_shared_url(request, reverse("site:circle_code")).partition("://")[2],

@@ -2,20 +2,21 @@
 
 from datetime import datetime
 
-from django.utils import formats, timezone, translation
+from django.utils import formats, timezone
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from boucle.during.mutual_aid.enums import Event, Stage
 from boucle.during.mutual_aid.matching import identity
 from boucle.during.mutual_aid.models import Match, Need, Notification
+from boucle.foundation.core.languages import use_language
 
 # The relations that `format_current_text` follows. Pass them to `select_related`.
 RELATED = ("match__offer__contribution", "match__need__contribution__territory", "match__need__contribution__theme")
 
 
 def format_notification(match: Match, event: Event, *, to_helper: bool, is_resumed: bool = False) -> str:
-    with translation.override((match.offer if to_helper else match.need).contribution.language):
+    with use_language((match.offer if to_helper else match.need).contribution.language):
         text = (_format_for_helper if to_helper else _format_for_requester)(match, event)
         return f"{_format_resumption()} {text}" if is_resumed else text
 
@@ -29,7 +30,7 @@ def format_current_text(notification: Notification) -> str:
     to_helper = notification.is_for_helper
     if match is None or notification.event == Event.NOTE:
         return notification.text
-    with translation.override((match.offer if to_helper else match.need).contribution.language):
+    with use_language((match.offer if to_helper else match.need).contribution.language):
         is_resumed = notification.text.startswith(_format_resumption())
     return format_notification(match, Event(notification.event), to_helper=to_helper, is_resumed=is_resumed)
 

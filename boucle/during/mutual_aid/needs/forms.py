@@ -4,8 +4,8 @@ from functools import cached_property
 from typing import Any
 
 from django import forms
-from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.during.mutual_aid.enums import ANY_TIME_SLOT, NOT_SENSITIVE, Sensitivity, TimeSlot
 from boucle.during.mutual_aid.needs.emergency import EmergencyForm
@@ -20,6 +20,7 @@ from boucle.foundation.core.fields import (
     UncheckedPhoneField,
     textarea,
 )
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.actions.contact import HomeDetails
@@ -201,7 +202,7 @@ class NeedForm(HelpForm, NeedDetailsForm):
         return {
             **self.get_details(),
             "title": self.format_title(self.place),
-            "language": (get_language() or "fr")[:2],
+            "language": get_language_code(),
             "territory": self.place.code,
             **self.get_blurred_point(),
         }

@@ -2,11 +2,11 @@
 
 from pathlib import Path
 
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.during.mutual_aid.enums import Sensitivity
 from boucle.during.mutual_aid.policy.queries import find_help_phone
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
 from boucle.foundation.situations import queries as situations_queries
@@ -18,7 +18,7 @@ TEMPLATE = Path(__file__).parents[1] / "templates" / "mutual_aid" / "slip.typ"
 def render_slip_pdf(territory: Territory, url: str) -> bytes:
     phone = find_help_phone(territory)
     content = {
-        "language": (get_language() or "fr")[:2],
+        "language": get_language_code(),
         "title": _("Do you need a hand?"),
         "place": territory.name,
         "address": url.partition("://")[2],

@@ -3,14 +3,15 @@
 from typing import Any
 
 from django import forms
-from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.during.mutual_aid.engine import text_rules
 from boucle.during.mutual_aid.enums import DEFAULT_RANGE_KM, TravelMode
 from boucle.during.mutual_aid.needs.forms import HelpForm, TimeSlotsForm, list_theme_choices
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.territories.forms import AddressChoiceForm
@@ -78,7 +79,7 @@ class OfferForm(AddressChoiceForm, HelpForm, OfferFields, GuardedForm):
         return {
             **super().content(),
             "title": _("Help in %(place)s") % {"place": self.place.name},
-            "language": (get_language() or "fr")[:2],
+            "language": get_language_code(),
             "territory": self.place.code,
             **self.get_blurred_point(),
         }

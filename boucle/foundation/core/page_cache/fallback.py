@@ -4,11 +4,11 @@ import re
 from collections.abc import Iterable, Mapping
 from datetime import timedelta
 
-from django.utils import formats, timezone, translation
+from django.utils import formats, timezone
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, languages
 from boucle.foundation.core.page_cache.cache_control import StartResponse
 from boucle.foundation.core.page_cache.keys import CacheKey
 from boucle.foundation.core.page_cache.pages import CachedPage, Environ
@@ -37,7 +37,7 @@ def find_page(pages: Mapping[CacheKey, CachedPage], key: CacheKey, revisions: Ma
 
 
 def serve(page: CachedPage, key: CacheKey, environ: Environ, start: StartResponse) -> Iterable[bytes]:
-    with translation.override(key.language):
+    with languages.use_resident_language(_read_language(page)):
         message = _(
             "The site is partly down. This is the page as it was on %(time)s, and things may have changed since. "
             "Forms do not work: in an emergency, call 112."
@@ -47,3 +47,7 @@ def serve(page: CachedPage, key: CacheKey, environ: Environ, start: StartRespons
     headers = [pair for pair in page.headers if pair[0].lower() != "cache-control"]
     start("200 OK", [*headers, ("Cache-Control", "no-store"), ("Content-Length", str(len(body)))])
     return () if environ["REQUEST_METHOD"] == "HEAD" else (body,)
+
+
+def _read_language(page: CachedPage) -> str:
+    return next((value for name, value in page.headers if name.lower() == "content-language"), "")

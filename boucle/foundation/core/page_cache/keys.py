@@ -1,12 +1,11 @@
 """Cache keys of public pages."""
 
-from functools import lru_cache
 from typing import Any, NamedTuple
 
 from django.conf import settings
 from django.http.cookie import parse_cookie
-from django.utils import translation
-from django.utils.translation.trans_real import parse_accept_lang_header
+
+from boucle.foundation.core import languages
 
 MAX_URL_LENGTH = 2000
 PERSONAL_COOKIES = frozenset({settings.SESSION_COOKIE_NAME, "messages"})
@@ -18,7 +17,7 @@ class CacheKey(NamedTuple):
     forwarded: str  # the X-Forwarded-Proto header
     path: str
     query: str  # sorted parameters
-    language: str
+    language: languages.Preference
     accepted: str  # the Accept header
     fragment: str  # htmx headers
 
@@ -44,19 +43,7 @@ def build_cache_key(environ: dict[str, Any]) -> CacheKey | None:
         environ.get("HTTP_X_FORWARDED_PROTO", ""),
         path,
         "&".join(sorted(query.split("&"))) if "&" in query else query,
-        _negotiate_language(cookie_language, environ.get("HTTP_ACCEPT_LANGUAGE", "")[:200]),
+        languages.negotiate(cookie_language, environ.get("HTTP_ACCEPT_LANGUAGE", "")),
         environ.get("HTTP_ACCEPT", "")[:200],
         environ.get("HTTP_HX_REQUEST", "") + environ.get("HTTP_HX_TARGET", "")[:40],
     )
-
-
-@lru_cache(maxsize=4096)
-def _negotiate_language(cookie: str, accepted: str) -> str:
-    for code in [cookie, *(code for code, _ in parse_accept_lang_header(accepted))]:
-        if code == "*":
-            break
-        try:
-            return translation.get_supported_language_variant(code)
-        except LookupError:
-            continue
-    return str(settings.LANGUAGE_CODE)

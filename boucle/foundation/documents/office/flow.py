@@ -6,10 +6,11 @@ from dataclasses import dataclass, replace
 from itertools import zip_longest
 from typing import Any, NamedTuple
 
-from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 from PIL import Image
 
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.documents import blocks, exports, phone_numbers, registry
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import pdf as documents_pdf
@@ -146,7 +147,7 @@ def get_page_size_cm(paper: Document) -> tuple[float, float]:
 
 
 def get_content_language(paper: Document) -> str:
-    return (paper.language or get_language() or "fr")[:2]
+    return (paper.language or get_language_code())[:2]
 
 
 def build_header(paper: Document) -> Text:

@@ -77,7 +77,7 @@ def propose(
         author=by.user,
         secret_hash=ids.hash_secret(secret),
         created_at=clock.now(),
-        **options,
+        **{"licence": territory.national.licence.code, **options},
     )
     lifecycle_content.set_shared_fields(contribution, content)
     routing.set_first_assignee(contribution)

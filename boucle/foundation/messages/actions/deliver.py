@@ -18,12 +18,12 @@ from django.core.mail import EmailMultiAlternatives
 from django.core.mail.backends.base import BaseEmailBackend
 from django.db import DatabaseError, transaction
 from django.template.loader import render_to_string
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, fast_select
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.core.text import clean_email
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.lifecycle.models import Contact
@@ -155,7 +155,7 @@ def _render(email: OutgoingEmail, context: dict[str, object]) -> tuple[str, str]
 
 
 def build_email_message(email: OutgoingEmail, address: str, backend: BaseEmailBackend) -> EmailMultiAlternatives:
-    with translation.override(email.language):
+    with use_language(email.language):
         unsubscribe_path = queries.build_unsubscribe_path(email)
         subject, body = _render(email, _build_template_context(email, unsubscribe_path))
         page = render_to_string("messages/mail/base.html", {"subject": subject, "body": engine.render_html(body)})

@@ -5,15 +5,14 @@ from collections.abc import Mapping
 from datetime import date, datetime, timedelta
 from typing import Any
 
-from django.conf import settings
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
-from django.utils import translation
 
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, fast_select, ids, wakeup
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.enums import Origin, Purpose, Verb
 from boucle.foundation.lifecycle.models import Contact, Contribution, Transition
@@ -49,7 +48,7 @@ def enqueue_email(
         contact=contact,
         user=user,
         reply_to=reply_to,
-        language=language or translation.get_language() or settings.LANGUAGE_CODE,
+        language=language or get_language_code(),
         context=dict(context or {}),
         once=dict(once or {}),
         created_at=clock.now(),

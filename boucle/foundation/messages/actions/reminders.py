@@ -6,10 +6,11 @@ from typing import Any
 from django.conf import settings
 from django.db import transaction
 from django.urls import reverse
-from django.utils import timezone, translation
+from django.utils import timezone
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.messages.actions.enqueue import enqueue_email
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
@@ -65,6 +66,6 @@ def _enqueue_reminder(user: User, tasks: list[Task], day: str) -> OutgoingEmail:
 def _serialize_task(task: Task) -> dict[str, Any]:
     assert task.due_at is not None
     is_exercise = task.situation is not None and task.situation.nature not in PUBLIC_NATURES
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         day = formatting.format_date(task.due_at)
     return {"title": task.title, "day": day, "is_trial": is_exercise}

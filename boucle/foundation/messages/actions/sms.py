@@ -3,15 +3,14 @@
 from datetime import timedelta
 from typing import Any
 
-from django.conf import settings
 from django.db.models import Q
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.messages.actions.enqueue import enqueue_email
 from boucle.foundation.messages.actions.notifier import Addressee, notify
 from boucle.foundation.messages.enums import Template
@@ -37,8 +36,8 @@ def answer_sms(
     since = clock.now() - (EMERGENCY_ANSWER_EVERY if is_emergency else ANSWER_EVERY)
     if OutgoingSms.objects.filter(number=message.number, batch__startswith=prefix, created_at__gt=since).exists():
         return None
-    with translation.override(settings.LANGUAGE_CODE):
-        call = _("call 112, or text 114") if territory.country == "FR" else _("call 112")
+    with site_language():
+        call = str(territory.national.emergency.in_sms)
         template = (
             _("Automatic message. If a life is in danger, %(call)s now. Where are you? Reply with the address.")
             if is_emergency

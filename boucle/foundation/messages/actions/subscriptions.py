@@ -5,9 +5,10 @@ from datetime import datetime, time, timedelta
 
 from django.db import InterfaceError, OperationalError, connection, transaction
 from django.urls import reverse
-from django.utils import timezone, translation
+from django.utils import timezone
 
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages import queries, registry
@@ -75,7 +76,7 @@ def _send_confirmation(subscription: Subscription) -> None:
 
 
 def _build_subscription_context(subscription: Subscription) -> dict[str, object]:
-    with translation.override(subscription.language):
+    with use_language(subscription.language):
         return {
             "what": queries.format_subscription(subscription),
             "territory": subscription.territory.name,

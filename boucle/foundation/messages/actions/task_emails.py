@@ -3,13 +3,12 @@
 from collections.abc import Sequence
 from typing import Any
 
-from django.conf import settings
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import formatting
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.actions.notifier import Email, cancel_notifications, notify
 from boucle.foundation.messages.enums import Template
@@ -45,7 +44,7 @@ def notify_task_ended(*, task: Task, user: User | None, **kwargs: Any) -> None:
         return
     key = f"dropped:{task.uid}:{task.ended_at.timestamp():.0f}"
     once = {"is_dropped": True, "reason_given": task.reason}
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         text = _("Task cancelled: %(title)s. %(note)s") % {"title": task.title, "note": task.reason}
     for contact in Contact.objects.filter(entrusted__task=task):
         if not contact.email or _should_notify_of_drop(task, contact=contact):
@@ -55,7 +54,7 @@ def notify_task_ended(*, task: Task, user: User | None, **kwargs: Any) -> None:
 
 
 def format_assignment(task: Task, place: str) -> str:
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         template = _("URGENT task: %(title)s") if task.is_rescue else _("New task: %(title)s")
     return template % {"title": f"{task.title} ({place})" if place else task.title}
 
@@ -87,7 +86,7 @@ def _notify(task: Task, to: User | Contact, key: str, text: str, extra: dict[str
     running = Situation.objects.running().filter(territory=task.territory_id)
     if text and task.situation is not None and running.exclude(pk=task.situation.pk).exists():
         text = f"{task.situation.name}. {text}"
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         notify(
             to=[to],
             key=key,
@@ -102,7 +101,7 @@ def _notify(task: Task, to: User | Contact, key: str, text: str, extra: dict[str
 
 def build_task_context(task: Task) -> dict[str, Any]:
     is_exercise = task.situation is not None and task.situation.nature not in PUBLIC_NATURES
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         due_at = task.due_at
         due = f"{formatting.format_short_date(due_at)}, {formatting.format_compact_time(due_at)}" if due_at else ""
     return {

@@ -5,11 +5,11 @@ from collections.abc import Mapping
 
 from django.db import transaction
 
-from boucle.foundation.core import encryption, images, wakeup
+from boucle.foundation.core import countries, encryption, images, wakeup
 from boucle.foundation.server import events
 from boucle.foundation.server.models import StoredSetting
 from boucle.foundation.server.queries import stored_settings
-from boucle.foundation.territories.queries import time_zones
+from boucle.foundation.territories.queries import list_open_territories, time_zones
 
 logger = logging.getLogger("boucle.settings")
 WILDCARD_TO_LOOPBACK = {"0.0.0.0": "127.0.0.1", "::": "::1"}
@@ -36,11 +36,16 @@ def save_settings(*, values: Mapping[str, str]) -> None:
     stored_settings.refresh()
 
 
-def save_time_zone(**_signal: object) -> None:
-    """Adopt the time zone of the open territories. If they have several, keep the current one if it is among them."""
+def save_local_defaults(**_signal: object) -> None:
+    """Adopt the country and time zone of the open territories. Of several zones, the current one is kept."""
+    stored = stored_settings.load()
     zones = time_zones.list_open_time_zones()
-    if zones and stored_settings.load().get(stored_settings.TIME_ZONE, time_zones.MAINLAND) not in zones:
+    if zones and stored.get(stored_settings.TIME_ZONE, countries.FRANCE.time_zone) not in zones:
         save_settings(values={stored_settings.TIME_ZONE: zones[0]})
+    served = set(list_open_territories().values_list("country", flat=True))
+    country = served.pop() if len(served) == 1 and countries.FRANCE.code not in served else ""
+    if country != stored.get(stored_settings.COUNTRY, ""):
+        save_settings(values={stored_settings.COUNTRY: country})
 
 
 def save_logo(*, logo: images.EncodedImage) -> None:

@@ -7,7 +7,7 @@ from django.conf import settings
 from django.db import DatabaseError
 from django.utils import translation
 
-from boucle.foundation.core.languages import site_language
+from boucle.foundation.core.languages import get_language_code, site_language, use_language
 from boucle.foundation.server.backups.archive import BackupError, format_filesystem_error
 from boucle.foundation.server.models import StoredSetting
 
@@ -44,13 +44,13 @@ def load() -> dict[str, str]:
 
 
 def _build_name(job: str) -> str:
-    language = translation.get_supported_language_variant(translation.get_language() or settings.LANGUAGE_CODE)
+    language = translation.get_supported_language_variant(get_language_code())
     return f"{job}_{language}"
 
 
 def _store(job: str, error: Exception | None) -> None:
     for language, _name in settings.LANGUAGES:
-        with translation.override(language):
+        with use_language(language):
             _store_cause(job, _describe(error) if error else "")
 
 

@@ -8,8 +8,8 @@ from django.core.exceptions import BadRequest, SuspiciousOperation
 from django.core.handlers.wsgi import WSGIRequest
 from django.http.multipartparser import MultiPartParserError
 from django.template.loader import render_to_string
-from django.utils import translation
 
+from boucle.foundation.core import languages
 from boucle.foundation.core.page_cache.cache_control import StartResponse
 
 HEADERS = [
@@ -30,7 +30,7 @@ def render(environ: dict[str, Any], start: StartResponse, *, can_read_form: bool
             fields = [(name, each) for name, values in request.POST.lists() for each in values]
     if any("password" in name for name, _value in fields):
         fields = []
-    language = translation.get_language_from_request(request)
+    language = languages.read_preference(request).resident
     is_form = request.method == "POST"
     if fields:
         texts = [value for _name, value in fields if len(value.split()) >= MIN_SHOWN_WORDS]
@@ -43,7 +43,7 @@ def render(environ: dict[str, Any], start: StartResponse, *, can_read_form: bool
 
 
 def _render_page(language: str, **context: Any) -> bytes:
-    with translation.override(language):
+    with languages.use_resident_language(language, languages.get_site_country()):
         return render_to_string("server/busy.html", context).encode()
 
 

@@ -19,12 +19,13 @@ from django.db import DatabaseError, connection
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
-from django.utils.translation import get_language, gettext_lazy, ngettext, override
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope
 from boucle.foundation.core import clock, formatting, sqlite_library
+from boucle.foundation.core.languages import get_language_code, use_language
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle.models import Delivery
 from boucle.foundation.messages import queries as messages_queries
@@ -400,10 +401,10 @@ def diagnose_mail() -> Finding:
     if not settings.EMAIL_BACKEND.endswith("smtp.EmailBackend"):
         return Finding("ok", _("Emails stay on this machine"))
     findings: list[Finding] = []
-    language = get_language()
+    language = get_language_code()
 
     def probe() -> None:
-        with override(language):
+        with use_language(language):
             findings.append(_probe_mail_server())
 
     thread = Thread(target=probe, daemon=True)

@@ -25,6 +25,7 @@ ORIGIN, HOSTS, PROXY = "BOUCLE_ORIGIN", "BOUCLE_HOSTS", "BOUCLE_BEHIND_PROXY"
 SMTP_PORT, SMTP_TLS = "BOUCLE_SMTP_PORT", "BOUCLE_SMTP_TLS"
 LISTEN_ORIGIN = "listen_origin"  # the URL on which `boucle serve` listens; the default for ORIGIN
 TIME_ZONE = "BOUCLE_TIME_ZONE"  # stored from the open territories, not by a form
+COUNTRY = "country"  # likewise
 LOGO = "logo"
 MAINTENANCE = "maintenance"  # its value says who turned it on
 UNCHECKED_SINCE = "unchecked_since"  # after a restore that may have undone erasures, until staff have checked
@@ -45,6 +46,7 @@ ATTRIBUTES = {
 }
 # Environment variable → its key in `settings.BOUCLE`.
 KEYS = {
+    COUNTRY: "COUNTRY",
     LOGO: "LOGO",
     UNCHECKED_SINCE: "UNCHECKED_SINCE",
     RESTORED_TO: "RESTORED_TO",

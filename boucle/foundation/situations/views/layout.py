@@ -7,7 +7,7 @@ from typing import Any, cast
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import languages, page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -62,7 +62,9 @@ def set_page_context(
     page_request = cast(PageRequest, request)
     page_request.territory = place
     page_request.situation = situation
-    page_request.locality = locality or place
+    page_request.locality = about = locality or place
+    if about is not None:
+        languages.update_page(request, country=about.national, commune_language=about.own_language)
 
 
 def set_page_territory(request: HttpRequest, place: Territory) -> None:

@@ -8,6 +8,7 @@ from boucle.foundation.territories.actions.administration import (
     save_basin,
     save_profile,
     set_group_access,
+    set_language,
     set_logo,
     switch_tool,
 )
@@ -25,6 +26,7 @@ __all__ = [
     "save_basin",
     "save_profile",
     "set_group_access",
+    "set_language",
     "set_logo",
     "switch_tool",
 ]

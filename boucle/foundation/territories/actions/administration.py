@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
+from django.conf import settings
 from django.db import transaction
 from django.db.models import Count, F, Max, Value
 from django.db.models.functions import Greatest
@@ -105,6 +106,14 @@ def set_logo(*, territory: Territory, logo: EncodedImage | None) -> None:
     territory.logo = logo.key if logo else ""
     territory.save(update_fields=["logo"])
     bump_revision(territory_id=territory.pk)
+
+
+@transaction.atomic
+def set_language(*, territory: Territory, language: str) -> None:
+    if language != (territory.own_language or settings.LANGUAGE_CODE):
+        territory.language = language
+        territory.save(update_fields=["language"])
+        bump_revision(territory_id=territory.pk)
 
 
 @transaction.atomic

@@ -2,10 +2,10 @@
 
 from django.db.models import Q
 
+from boucle.foundation.core import countries
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
-MAINLAND = "Europe/Paris"  # Belgium keeps the same time
 # By the first three digits of a commune's code, or by its whole code where an archipelago differs.
 OVERSEAS = {
     "971": "America/Guadeloupe",
@@ -25,13 +25,14 @@ OVERSEAS = {
 
 
 def list_open_time_zones() -> list[str]:
-    """Return the zones of the communes within open territories, the mainland's first."""
+    """Return the zones of the communes within open territories, mainland France's first."""
     communes = Territory.objects.filter(level=Level.COMMUNE, outward__outside__is_open=True).order_by("code")
     is_overseas = Q(code__startswith="97") | Q(code__startswith="98")
-    zones = [MAINLAND] if communes.filter(~is_overseas).exists() else []
+    mainlands = communes.filter(~is_overseas).order_by("-country").values_list("country", flat=True).distinct()
+    zones = [countries.find(each).time_zone for each in mainlands]
     zones += map(get_commune_time_zone, communes.filter(is_overseas).values_list("code", flat=True))
     return list(dict.fromkeys(zones))
 
 
 def get_commune_time_zone(code: str) -> str:
-    return OVERSEAS.get(code) or OVERSEAS.get(code[:3], MAINLAND)
+    return OVERSEAS.get(code) or OVERSEAS.get(code[:3], countries.FRANCE.time_zone)

@@ -9,11 +9,10 @@ from uuid import UUID, uuid5
 
 import shapely
 from django.conf import settings
-from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 from rdflib import DCAT, DCTERMS, FOAF, RDF, SKOS, BNode, Graph, Literal, Namespace, URIRef
 
-from boucle.commons.opendata.enums import LICENCE_URL
+from boucle.foundation.core.languages import get_country, name_licence_lazy, use_language
 from boucle.foundation.territories.models import Territory
 from boucle.site.catalogue.engine import Dataset, Summary
 from boucle.site.catalogue.exports import files
@@ -28,7 +27,9 @@ HYDRA = Namespace("http://www.w3.org/ns/hydra/core#")
 VCARD = Namespace("http://www.w3.org/2006/vcard/ns#")
 WKT = URIRef("http://www.opengis.net/ont/geosparql#wktLiteral")
 PREFIXES = {"dcat": str(DCAT), "dct": str(DCTERMS), "foaf": str(FOAF), "hydra": str(HYDRA), "vcard": str(VCARD)}
-MIXED_LICENCES = _("Some rows are not under Licence Ouverte 2.0: the “licence” column gives the licence of each.")
+MIXED_LICENCES = name_licence_lazy(
+    _("Some rows are not under %(licence)s: the “licence” column gives the licence of each.")
+)
 
 
 class Catalogue:
@@ -106,7 +107,7 @@ class Catalogue:
         media_type = URIRef(f"http://www.iana.org/assignments/media-types/{format_.media_type}")
         schema = URIRef(build_url("catalogue:schema", dataset.key))
         if summary.is_open_licence:
-            terms = (DCTERMS.license, self.add(URIRef(LICENCE_URL), DCTERMS.LicenseDocument))
+            terms = (DCTERMS.license, self.add(URIRef(get_country().licence.url), DCTERMS.LicenseDocument))
         else:
             terms = (
                 DCTERMS.rights,
@@ -139,6 +140,6 @@ def build_identifier(territory: Territory, dataset: Dataset) -> str:
 def _localize(predicate: URIRef, text: Any, suffix: str = "") -> list[tuple[URIRef, Literal]]:
     literals = []
     for code, _name in settings.LANGUAGES:
-        with translation.override(code):
+        with use_language(code):
             literals.append((predicate, Literal(f"{text}{suffix}", lang=code)))
     return literals

@@ -9,8 +9,8 @@ from typing import Any
 
 from django.utils import timezone
 
-from boucle.commons.opendata.enums import OPEN_LICENCE
 from boucle.during.initiatives.enums import Side
+from boucle.foundation.core.languages import get_country
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 from boucle.site.catalogue.engine import Selection
@@ -37,11 +37,11 @@ Values = dict[str, Any]
 def _iter_exportable_initiatives(territory: Territory) -> Iterator[Values]:
     """Yield the initiatives that the schema can describe.
 
-    Calls for volunteers are skipped, because they are not services. Rows that are not under OPEN_LICENCE are skipped,
+    Calls for volunteers are skipped, because they are not services. Rows that have another licence are skipped,
     because the schema has no licence field.
     """
     for row in contributions.iter_rows("initiative", territory, Selection()):
-        if row.values["side"] != Side.GIVE and row.values["licence"] == OPEN_LICENCE:
+        if row.values["side"] != Side.GIVE and row.values["licence"] == get_country().licence.code:
             yield row.values
 
 

@@ -7,11 +7,10 @@ from collections import Counter
 from collections.abc import Iterator
 from uuid import uuid5
 
-from django.conf import settings
 from django.db.models import Max, Min, QuerySet
-from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import cache_by_revision
@@ -75,7 +74,7 @@ def _list_cells(territory: Territory, consultation: Consultation) -> tuple[Cell,
     The visitor's language is ignored because row ids are derived from the headings, and must not change.
     """
     cells: list[Cell] = []
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         for section in builders.build_method_report(consultation).sections:
             title = str(section.title)
             if section.paragraphs and not section.files:

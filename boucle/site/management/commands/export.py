@@ -6,9 +6,9 @@ from typing import Any
 
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError, CommandParser
-from django.utils import translation
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.server.actions import static_files
 from boucle.foundation.server.backups import archive
 from boucle.foundation.server.queries import static_copy
@@ -36,7 +36,7 @@ class Command(BaseCommand):
         logging.getLogger("boucle.requests").setLevel(logging.ERROR)  # otherwise each page would log a line
         export = self.export_site if options["verb"] == "site" else self.refresh
         try:
-            with translation.override(settings.LANGUAGE_CODE):
+            with site_language():
                 changes = export(options)
         except (ExportError, OSError) as error:
             raise CommandError(_describe(error)) from None

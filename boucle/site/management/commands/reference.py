@@ -6,8 +6,8 @@ from typing import Any
 
 from django.core.management import get_commands, load_command_class
 from django.core.management.base import BaseCommand, CommandError, CommandParser
-from django.utils import translation
 
+from boucle.foundation.core.languages import use_language
 from boucle.site.access import routes
 
 FOLDER = Path("docs/reference")
@@ -20,7 +20,7 @@ class Command(BaseCommand):
         parser.add_argument("--check", action="store_true", help="write nothing; fail when a page is out of date")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        with translation.override("en"):
+        with use_language("en"):
             pages = {
                 "routes.md": _render_table("Routes", "the root routes", "route | who", _iter_routes()),
                 "commands.md": _render_table("Commands", "the commands' own help", "command", _iter_commands()),

@@ -2,15 +2,14 @@
 
 from datetime import timedelta
 
-from django.conf import settings
 from django.db import transaction
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.tasks.models import Step, Task
 from boucle.standby.journals import changes, comparison
 from boucle.standby.journals.actions import reconcile, repair, rows
@@ -40,7 +39,7 @@ def settle_conflict(*, conflict: Conflict, user: User, use_laptop: bool, seen: s
     locked.settled_by = user
     locked.is_laptop_chosen = use_laptop
     locked.save()
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         _record_choice(locked, group[0], user)
 
 

@@ -13,12 +13,12 @@ from typing import IO, Any
 import orjson
 from django.conf import settings
 from django.db import OperationalError, transaction
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
 from boucle.foundation.core import clock, ids
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.open_items import actions as open_items_actions
 from boucle.foundation.server.actions import sequences
 from boucle.foundation.situations.models import Situation
@@ -83,7 +83,7 @@ def _receive_journal(journal: dict[str, Any], digest: str) -> int:
     for model, last in changes.find_last_new_ids(journal["changes"]).items():
         sequences.advance_sequence(model, at_least=last)
     refused = merge.apply_all(parsed)
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         repair.repair_derived_data(merge)
         log_merge(merge, is_refill=bool(journal.get("point")), is_exchange=journal.get("is_exchange", False))
         reconcile.reconcile(merge, datetime.fromisoformat(journal["since"]) if journal.get("since") else None)

@@ -13,12 +13,11 @@ from typing import Any
 
 import orjson
 from django.apps import apps
-from django.conf import settings
 from django.db import connection, transaction
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, ids, stored_labels
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.open_items import actions as open_items_actions
 from boucle.foundation.open_items.registry import get_kinds
 from boucle.foundation.server.actions import sequences
@@ -102,7 +101,7 @@ def take_in_copy(current: State, site: dict[str, Any]) -> bool:
     step = {"mark": secrets.randbits(30) + 1, "changes": incoming, "state": following}
     state.write_atomically(state.get_path(INCOMING_FILE), tables.serialize(step))
     try:
-        with transaction.atomic(), translation.override(settings.LANGUAGE_CODE):
+        with transaction.atomic(), site_language():
             _rebase(incoming, _compare_with_base(current), mapping)
             arrivals.record(site["served_at"], incoming)
             connection.connection.execute(f"PRAGMA user_version = {step['mark']}")

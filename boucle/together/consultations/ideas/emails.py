@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from uuid import uuid4
 
 from django.db.models import Q, QuerySet
-from django.utils import translation
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
@@ -19,14 +19,14 @@ def send_status(ideas: QuerySet[Idea], news: str = "") -> None:
     """Tell the authors of these ideas and of their duplicates where they stand. Unpublished ideas are skipped."""
     concerned = queries.select_published().filter(Q(pk__in=ideas) | Q(merged_into__in=ideas))
     for contact, (first, *others) in _group_by_author(concerned).items():
-        with translation.override(first.contribution.language):
+        with use_language(first.contribution.language):
             lines = [f"{each} · {_get_label(each)}" for each in others]
             _send(contact, first, _get_label(first), "\n".join([*lines, news]))
 
 
 def send_merge(concerned: Iterable[Idea], duplicate: Idea, kept: Idea) -> None:
     for contact, (first, *_others) in _group_by_author(concerned).items():
-        with translation.override(first.contribution.language):
+        with use_language(first.contribution.language):
             news = _("“%(duplicate)s” joins “%(kept)s”. We will tell you what becomes of it.")
             _send(contact, first, _("Merged with a similar idea"), news % {"duplicate": duplicate, "kept": kept})
 

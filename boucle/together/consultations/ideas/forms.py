@@ -7,6 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.core.fields import DateField, EmailField, LineField, TextField, textarea
 from boucle.foundation.core.form_keys import FormKeyField
+from boucle.foundation.core.languages import name_licence_lazy
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle.forms import RevisionForm
 from boucle.together.consultations.enums import Access, ProjectStage
@@ -68,7 +69,9 @@ class SubmitIdeaForm(GuardedForm, IdeaForm):
         label=_("Email, kept private"), help_text=_("To follow your idea. Never shown."), max_length=254, required=False
     )
     consent = forms.BooleanField(
-        label=_("I agree to my idea being published under the Licence Ouverte. Once on the ballot, it stays there."),
+        label=name_licence_lazy(
+            _("I agree to my idea being published under the licence %(licence)s. Once on the ballot, it stays there.")
+        ),
         error_messages={"required": _("Tick this box: nothing is sent without your consent.")},
     )
 

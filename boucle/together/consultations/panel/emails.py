@@ -6,10 +6,10 @@ from typing import Any
 from django.db import transaction
 from django.db.models import QuerySet
 from django.urls import reverse
-from django.utils import translation
 
 from boucle.foundation.core import clock
 from boucle.foundation.core.formatting import format_datetime
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
@@ -172,6 +172,6 @@ def _build_round_context(round_: Round) -> dict[str, Any]:
     if consultation.method == Method.CONSENT:
         context["step"] = consultation.step or ConsentStep.CLARIFY
     if round_.closes_at is not None:
-        with translation.override(consultation.contribution.language):
+        with use_language(consultation.contribution.language):
             context["until"] = format_datetime(round_.closes_at)
     return context

@@ -6,13 +6,13 @@ from uuid import uuid4
 
 from django.db import transaction
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.formatting import format_datetime
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.actions import notifier
 from boucle.foundation.messages.enums import Template
@@ -40,7 +40,7 @@ def change_meeting(*, workshop: Workshop, user: User, held_at: datetime | None, 
     locked.save(update_fields=["held_at", "where"])
     reload_pages(locked)
     territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
-    with translation.override(locked.contribution.language):
+    with use_language(locked.contribution.language):
         return _announce(locked, user)
 
 

@@ -3,8 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from django.utils import translation
-
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.actions.notifier import Email, notify
 from boucle.foundation.messages.enums import Template
@@ -28,7 +27,7 @@ def notify_participants(
     contribution = workshop.contribution
     public = {**messages_actions.build_contribution_context(contribution), **(context or {})}
     participants = list(workshop.participants.exclude(contact=None).select_related("contact"))
-    with translation.override(contribution.language):
+    with use_language(contribution.language):
         for participant in participants:
             assert participant.contact is not None
             notify(

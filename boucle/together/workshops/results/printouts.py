@@ -4,10 +4,11 @@ import re
 from pathlib import Path
 from typing import Any
 
-from django.utils.translation import get_language, ngettext
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
 from boucle.foundation.documents.blocks import (
@@ -90,7 +91,7 @@ def _format_title(result: StepResult) -> str:
 
 
 def _render(name: str, content: dict[str, Any], url: str) -> bytes:
-    content = {"language": (get_language() or "fr")[:2], **_allow_breaks(content)}
+    content = {"language": get_language_code(), **_allow_breaks(content)}
     return exports.render_pdf(TEMPLATE_DIR / name, content, {"code.svg": documents_engine.render_qr_svg(url).encode()})
 
 

@@ -124,7 +124,7 @@ def test_a_condition_names_every_street_or_says_that_there_are_others(night):
 @pytest.mark.parametrize("kind", ["evacuated", "confined", "ready"])
 def test_an_order_and_its_end_fit_in_two_sms_in_every_language(night, kind):
     street = "avenue du Maréchal de Lattre de Tassigny"
-    numbers = {f"+3363998107{at}": code for at, (code, _name) in enumerate(phrases.list_languages("FR"))}
+    numbers = {f"+3363998107{at}": code for at, (code, _name) in enumerate(phrases.list_languages(("fr", "en")))}
     for number, language in numbers.items():
         subscribe(night.crew, number, address=f"4 {street}", language=language)
     draft = opening.ShelterDraft("Salle polyvalente Frédéric-Mistral", "2 place Foch")

@@ -7,7 +7,6 @@ from uuid import UUID
 
 from django.db import transaction
 from django.utils import timezone
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.after.lessons import rules
@@ -18,6 +17,7 @@ from boucle.after.lessons.steps.actions import stages
 from boucle.after.lessons.testimonies import emails
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -76,7 +76,7 @@ def create_lesson(
 
 def _build_initial_content(title: str, event: Situation | None, *, is_positive: bool) -> dict[str, Any]:
     """Return a new lesson's content. The public summary is empty: it is written during the analysis."""
-    base = {"title": title, "text": "", "language": get_language() or "fr"}
+    base = {"title": title, "text": "", "language": get_language_code()}
     return {**base, "event": event.pk if event else 0, "is_positive": is_positive}
 
 

@@ -7,7 +7,7 @@ from typing import Any
 from django.conf import settings
 from django.db import transaction
 from django.urls import reverse
-from django.utils import formats, timezone, translation
+from django.utils import formats, timezone
 
 from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.activation.recipients import (
@@ -25,7 +25,7 @@ from boucle.before.plans.sections.command_posts import find_meeting_place
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.columns import fit
-from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import ErrorType, Template
@@ -152,7 +152,7 @@ def _assign_and_alert(
 def _build_email_context(activation: Activation) -> dict[str, Any]:
     situation = activation.situation
     plan = activation.plan
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         start = timezone.localtime(activation.started_at)
         day = f"{formats.date_format(start, 'DATE_FORMAT')}, {formats.date_format(start, 'H:i')}"
     return {

@@ -8,7 +8,6 @@ from django.conf import settings
 from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.activation import replies
@@ -18,7 +17,7 @@ from boucle.before.plans.models import Activation, Recipient
 from boucle.before.plans.sections.command_posts import find_meeting_place
 from boucle.before.town.records.queries import identify
 from boucle.foundation.core import clock, identity, phones, text, tokens
-from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.situations.events import action_recorded
@@ -90,7 +89,7 @@ def advance_call_out(activation: Activation) -> int:
         return 0
     recipients = _load_recipients(activation)
     count = 0
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         while due := next(_iter_due_calls(recipients), None):
             _call_recipient(*due)
             count += 1
@@ -175,7 +174,7 @@ def carry_over_answers(activation: Activation, recipients: Sequence[Recipient]) 
         "user", "contact"
     )
     present = [each for each in earlier if each.is_available]
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         message = _("Another crisis has started: %(situation)s. You are already in the team: no need to reply.")
     for recipient in recipients:
         same = next((each for each in present if _is_same_person(each, recipient, country)), None)
@@ -203,7 +202,7 @@ def _release_deputies(recipient: Recipient) -> None:
     for deputy in waiting.exclude(took_over_at=None):
         messages_actions.cancel_notifications(prefix=f"activated:{deputy.activation_id}:call:{deputy.pk}:")
         if deputy.sms.exclude(sent_at=None).exists():
-            with translation.override(settings.LANGUAGE_CODE):
+            with site_language():
                 message = _("You no longer need to replace: %(function)s.") % {"function": recipient}
                 send(deputy, f"{STAND_DOWN_BATCH}deputy:{deputy.pk}:{clock.now().timestamp():.0f}", message)
         Recipient.objects.filter(pk=deputy.pk).update(call_at=None, called_at=None, took_over_at=None)

@@ -1,8 +1,6 @@
 """The "stand-down": tell the crisis team that it is no longer needed."""
 
-from django.conf import settings
 from django.db.models import Q
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.activation.actions import call_out
@@ -10,6 +8,7 @@ from boucle.before.plans.enums import CallOutAnswer
 from boucle.before.plans.models import Activation, Recipient
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.situations.events import action_recorded
@@ -28,7 +27,7 @@ def send_stand_down(*, activation: Activation, user: User) -> None:
     if not recipients:
         return
     elsewhere = list(expected.filter(call_out.IS_REAL, activation__in=call_out.select_running()))
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         unreached = [each for each in recipients if not _notify_recipient(each, activation, elsewhere)]
         entry = _("Stand-down message queued for the crisis team. Recipients: %(count)d.")
         lines = [entry % {"count": len(recipients) - len(unreached)}]

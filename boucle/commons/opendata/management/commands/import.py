@@ -42,7 +42,7 @@ class Command(BaseCommand):
         parser.add_argument("--theme", default="", metavar="SLUG", help="theme for every row that does not name one")
         parser.add_argument("--source", default="", help="source shown on each row; default: the file name")
         parser.add_argument(
-            "--licence", default="", help="SPDX identifier; default: what the file says, else etalab-2.0"
+            "--licence", default="", help="SPDX identifier; default: what the file says, else the country’s"
         )
         parser.add_argument(
             "--as", dest="user", default="", metavar="EMAIL", help="the coordinator responsible for the import"

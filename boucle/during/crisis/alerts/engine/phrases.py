@@ -8,8 +8,7 @@ from pathlib import Path
 from typing import Any
 
 DATA_PATH = Path(__file__).resolve().parents[2] / "data" / "alert_words.json"
-COUNTRY_LANGUAGES = {"BE": ("fr", "nl", "de", "en")}  # offered first
-DEFAULT_LANGUAGES = ("fr", "en")
+DEFAULT_LANGUAGE = "fr"
 RTL_LANGUAGES = frozenset({"ar"})
 OTHER_EVENT = "other"
 ALL_CLEAR, GO_HOME = "back", "home"  # the steps used only by a cancellation
@@ -42,9 +41,8 @@ def load_phrases() -> dict[str, Any]:
     return phrases
 
 
-def list_languages(country: str) -> list[tuple[str, str]]:
+def list_languages(first: Sequence[str] = ()) -> list[tuple[str, str]]:
     names: dict[str, str] = load_phrases()["languages"]
-    first = COUNTRY_LANGUAGES.get(country, DEFAULT_LANGUAGES)
     return [(code, names[code]) for code in (*first, *(code for code in names if code not in first))]
 
 

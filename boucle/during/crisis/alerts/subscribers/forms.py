@@ -3,8 +3,8 @@
 from typing import Any
 
 from django import forms
-from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.subscribers import web_push
@@ -13,6 +13,7 @@ from boucle.during.crisis.enums import AlertChannel
 from boucle.during.mutual_aid.register.forms import RegisterFileField
 from boucle.foundation.core import phones
 from boucle.foundation.core.fields import EmailField, LineField
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.server.queries import mail_server
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.territories.forms import PlaceForm
@@ -42,8 +43,8 @@ class SubscriberForm(PlaceForm):
         self.region = phones.get_region(territory.country, territory.code)
         language = self.fields["language"]
         assert isinstance(language, forms.ChoiceField)
-        language.choices = phrases.list_languages(territory.country)
-        language.initial = (get_language() or "fr")[:2]
+        language.choices = phrases.list_languages(territory.languages)
+        language.initial = get_language_code()
         self.fields["address"].help_text = _("Without an address, every alert of the commune is sent.")
         self.fields["commune"].help_text = _("Its name or its postal code.")
 

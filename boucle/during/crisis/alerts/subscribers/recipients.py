@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 from django.db.models import QuerySet
 
-from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.mutual_aid.models import RegisteredPerson
@@ -86,7 +85,7 @@ def list_registered(people: QuerySet[RegisteredPerson], reachable_prefix: str | 
     found = []
     for person in people.select_related("contact", "territory"):
         country = person.territory.country
-        language = phrases.list_languages(country)[0][0]
+        language = person.territory.languages[0]
         mobiles = (phones.to_e164(each, country) for each in person.phones if phones.is_mobile(each, country))
         details = person.contact_id, language, person.contact.name, person.contact.location
         found += [Recipient(0, person.territory_id, AlertChannel.SMS.value, each, *details) for each in mobiles]

@@ -53,9 +53,11 @@ class Row:
         return [*self.numbers, *self.emails]
 
 
-def parse_row(person: parser.ListedPerson, country: str, consent_columns: Sequence[str]) -> Row:
+def parse_row(
+    person: parser.ListedPerson, country: str, consent_columns: Sequence[str], language: str = phrases.DEFAULT_LANGUAGE
+) -> Row:
     numbers = [number for each in person.phones if (number := phones.to_e164(each, country))]
-    row = Row(person.address, phrases.list_languages(country)[0][0], list(dict.fromkeys(numbers)))
+    row = Row(person.address, language, list(dict.fromkeys(numbers)))
     if refusals.ALERTS.search(_normalize(person.name)):
         row.refusal = person.name
     for line in person.remarks.splitlines():  # "column: value", or only the value if its column has no header
@@ -180,7 +182,7 @@ def _parse_cell(row: Row, column: str, value: str, country: str) -> None:
         if len(emails) < value.count("@") or not (emails or scalars.parse_boolean(value) is not None):
             row.problems.append(_("“%(value)s” is not a valid email address") % {"value": value})
     elif LANGUAGE_COLUMN.search(column):
-        if language := _find_language(value, country):
+        if language := _find_language(value):
             row.language = language
             row.has_language = True
         else:
@@ -195,9 +197,9 @@ def _is_address(value: str) -> bool:
     return bool(tokens.names_street(value) or HOUSE_AND_NAME.match(value))
 
 
-def _find_language(value: str, country: str) -> str:
+def _find_language(value: str) -> str:
     word = next(iter(text.tokenize(value)), "")
-    for code, name in phrases.list_languages(country):
+    for code, name in phrases.list_languages():
         if value == name or word in (code, text.fold(name), *LANGUAGE_NAMES.get(code, "").split()):
             return code
     return ""

@@ -4,16 +4,15 @@ from uuid import UUID
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
-from django.utils import translation
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from boucle.during.crisis.alerts import banner, exports, first_screen, public_map, queries
 from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.sources import queries as sources_queries
-from boucle.during.crisis.sources.presets import OFFICIAL_SITES
 from boucle.during.crisis.views import get_watched_territory
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
@@ -39,7 +38,7 @@ def public_alert_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "ends": banner.list_current_ends(territory),
         "official_warnings": sources_queries.list_alerts_in_force(territory),
         "coverage": coverage.get_coverage(territory),
-        "official_sites": OFFICIAL_SITES.get(territory.country, []),
+        "official_sites": territory.national.official_sites,
         "crises": crises,
     }
     return page_cache.mark_public(render(request, "crisis/alerts/public.html", context), territory)
@@ -50,7 +49,7 @@ def alert_feed(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Serve a territory's alerts as an Atom feed that links to their CAP files."""
     territory = get_watched_territory(slug)
     title = _("Alerts, %(place)s") % {"place": territory.name}
-    language = translation.get_language() or "fr"
+    language = get_language_code()
     feed = exports.render_feed(territory, queries.list_feed_alerts(territory), title=title, language=language)
     return page_cache.mark_public(HttpResponse(feed, content_type="application/atom+xml; charset=utf-8"), territory)
 

@@ -97,7 +97,7 @@ def alert_detail(request: HttpRequest, ctx: RoomContext, alert_id: int) -> HttpR
         "versions": display.build_alert_texts(alert),
         "is_in_force": queries.is_in_force(alert),
         "is_mine": alert.written_by_id == ctx.user.pk,
-        "country": ctx.room.situation.territory.country,
+        "alerting": ctx.room.situation.territory.national.alerting,
         "denials": {} if alert.sent_at else contradictions.list_alert_denials(alert),
         "overlapping": queries.list_overlapping(alert) if not alert.sent_at or queries.is_shown(alert) else {},
         "order": queries.find_order(alert) if alert.zone_id or alert.sent_at else None,

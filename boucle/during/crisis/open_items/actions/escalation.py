@@ -10,11 +10,10 @@ from datetime import datetime, timedelta
 from functools import cache, partial
 from typing import Any, NamedTuple
 
-from django.conf import settings
 from django.db import transaction
 from django.db.models import Q
 from django.urls import reverse
-from django.utils import formats, timezone, translation
+from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.models import Escalation
@@ -23,6 +22,7 @@ from boucle.during.crisis.open_items.worklist import list_visible_territory_ids
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, sms
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.actions.notifier import list_mobiles
@@ -61,7 +61,7 @@ def escalate_items(*, urgent_only: bool = False) -> int:
     stored = _list_to_examine(urgent_only=urgent_only)
     if not stored:
         return 0
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         count, waits = notify_due(_list_due(stored, urgent_only=urgent_only))
     _postpone(stored, waits)
     return count

@@ -3,7 +3,6 @@
 import re
 from pathlib import Path
 
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.enums import DecreeKind
@@ -11,6 +10,7 @@ from boucle.during.crisis.models import Decree
 from boucle.during.crisis.orders.decrees import wording
 from boucle.during.crisis.queries import is_exercise
 from boucle.foundation.core import formatting
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.documents import exports
 
 TEMPLATE = Path(__file__).parents[2] / "templates" / "crisis" / "decrees" / "decree.typ"
@@ -25,7 +25,7 @@ def split_paragraphs(decree: Decree) -> list[tuple[str, str]]:
 
 
 def render_decree_pdf(decree: Decree) -> bytes:
-    with translation.override(wording.LANGUAGE):
+    with use_language(wording.LANGUAGE):
         content = {
             "commune": decree.commune,
             "reference": decree.reference,

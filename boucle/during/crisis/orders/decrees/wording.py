@@ -7,12 +7,11 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from django.utils import translation
-
 from boucle.before.plans.interview import model_text
 from boucle.during.crisis.models import Decree
 from boucle.during.crisis.orders.decrees import queries
 from boucle.foundation.core import formatting
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.territories.models import Territory
 
 MODELS_PATH = Path(__file__).parents[2] / "data" / "decrees.toml"
@@ -35,7 +34,7 @@ def build_text(territory: Territory, kind: str, data: Mapping[str, Any], repeals
     values["repealed"] = repeals.reference if repeals else ""
     values["until"] = "jusqu’à nouvel ordre"
     if ends_at := data.get("ends_at"):
-        with translation.override(LANGUAGE):
+        with use_language(LANGUAGE):
             values["until"] = "jusqu’au " + formatting.format_datetime(ends_at)
     articles = [each.format_map(values) for each in model["articles"] if _is_filled(each, values)]
     articles += [country["execution"], country["appeal"]]

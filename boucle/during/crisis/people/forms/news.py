@@ -4,8 +4,8 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import NON_FIELD_ERRORS
-from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.during.cases.enums import CaseKind, CaseStatus
 from boucle.during.cases.models import Case
@@ -26,6 +26,7 @@ from boucle.foundation.core.fields import (
     textarea,
 )
 from boucle.foundation.core.form_keys import FormKeyField
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.danger import detector
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.models import Contact
@@ -178,7 +179,7 @@ class NewsForm(HelpPlaceForm, NeedDetailsForm):
         lat, lon = self.location.position or (self.place.lat, self.place.lon)
         return self.get_details() | {
             "title": self.format_title(self.place),
-            "language": (get_language() or "fr")[:2],
+            "language": get_language_code(),
             "lat": blur_coordinate(lat),
             "lon": blur_coordinate(lon),
         }

@@ -13,8 +13,8 @@ from xml.etree.ElementTree import Element, SubElement
 
 import orjson
 from django.conf import settings
-from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from boucle.during.crisis import queries
 from boucle.during.crisis.enums import CapCertainty, CapStatus
@@ -23,6 +23,7 @@ from boucle.during.crisis.reports import comparison, figures, sections
 from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.reports.actions import emails
 from boucle.foundation.core import text
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.situations.enums import Nature, Phase
 
 DE = "urn:oasis:names:tc:emergency:EDXL:DE:1.0"
@@ -166,7 +167,7 @@ def export_xml(report: SituationReport) -> bytes:
         ("distributionStatus", data.status.value),
         ("distributionType", "Report" if data.fields["reportVersion"] == "Initial" else "Update"),
         ("combinedConfidentiality", _("For recipients")),
-        ("language", (get_language() or "fr")[:2]),
+        ("language", get_language_code()),
     ):
         _add_text_element(root, DE, name, value)
     content = SubElement(root, f"{{{DE}}}contentObject")

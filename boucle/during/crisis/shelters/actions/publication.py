@@ -3,7 +3,6 @@
 from typing import Any
 
 from django.conf import settings
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.models import Shelter
@@ -12,6 +11,7 @@ from boucle.during.crisis.shelters import queries
 from boucle.during.initiatives.enums import InitiativeType, Side
 from boucle.during.initiatives.models import Initiative
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import managed
@@ -25,7 +25,7 @@ THEMES = ("hebergement", "logement")  # the fiche gets the first of these themes
 def sync_fiche(shelter: Shelter) -> None:
     if is_exercise(shelter.room):
         return
-    with translation.override(settings.LANGUAGE_CODE):
+    with site_language():
         content = _build_content(shelter)
         note = _("Shelter closed") if shelter.closed_at else _("Do not go to this shelter")
     if shelter.closed_at is not None or queries.load_orders(shelter).is_under_order:

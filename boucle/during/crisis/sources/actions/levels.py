@@ -10,7 +10,6 @@ from functools import partial
 
 from django.conf import settings
 from django.db import transaction
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.enums import Phenomenon, WarningLevel
@@ -21,6 +20,7 @@ from boucle.during.crisis.sources.actions import external_alerts
 from boucle.during.crisis.sources.engine import areas, awareness, ecowatt, vigicrues, vigilance, warning_zones
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
@@ -169,7 +169,7 @@ def _describe_grid(level: int) -> dict[str, str]:
 def _translate(describe: Callable[[], dict[str, str]], begins_at: datetime) -> list[dict[str, str]]:
     texts = []
     for language, _name in settings.LANGUAGES:
-        with translation.override(language):
+        with use_language(language):
             texts.append({"language": language, "begins_at": begins_at.isoformat(), **describe()})
     return texts
 

@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.before.plans.enums import Phenomenon, WarningLevel
 from boucle.during.crisis.sources.engine import hubeau
+from boucle.foundation.core.countries.widgets import HazardSelect
 from boucle.foundation.core.fields import LineField
 
 HEIGHT_ERROR = _("Enter a height in metres, such as 2.40.")
@@ -22,7 +23,10 @@ class MetresField(forms.DecimalField):
 
 class WarningTriggerForm(forms.Form):
     phenomenon = forms.ChoiceField(
-        label=_("Phenomenon"), choices=[("", _("any phenomenon")), *Phenomenon.choices], required=False
+        label=_("Phenomenon"),
+        choices=[("", _("any phenomenon")), *Phenomenon.choices],
+        required=False,
+        widget=HazardSelect,
     )
     level = forms.TypedChoiceField(
         label=_("From this level"), choices=WarningLevel.choices, coerce=int, initial=WarningLevel.ORANGE.value

@@ -8,7 +8,6 @@ from typing import Any
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
-from django.utils import translation
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
@@ -20,6 +19,7 @@ from boucle.during.mutual_aid.models.notifications import MAX_UNANSWERED_CALLBAC
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions as messages_actions
@@ -102,14 +102,14 @@ def warn_requester(match: Match) -> None:
 
 def notify_overdue(need: Need) -> None:
     row = need.contribution
-    with translation.override(row.language):
+    with use_language(row.language):
         body = _("Nobody has been found yet, and your deadline has passed. Your request stays open.")
         body = f"{body} {_('If you cannot wait, do not count on this site: call your town hall, or 112.')}"
     _create_and_send_notification(need, None, row, Event.OVERDUE, str(int(need.due_at.timestamp())), body)
 
 
 def notify_closed(need: Need) -> None:
-    with translation.override(need.contribution.language):
+    with use_language(need.contribution.language):
         if need.service:
             body = _("Your request was passed on to: %(service)s.") % {"service": need.service}
         elif need.stage == Stage.MET:
@@ -268,7 +268,7 @@ def _send(recipient: Contribution, event: str, key: str, text: str, path: str = 
     phone = find_help_phone(recipient.territory)
     context = {"event": event, "is_helper": recipient.kind == "offer", "phone": phone}
     context |= messages_actions.build_contribution_context(recipient)
-    with translation.override(recipient.language):
+    with use_language(recipient.language):
         return messages_actions.notify(
             to=[to],
             key=key,

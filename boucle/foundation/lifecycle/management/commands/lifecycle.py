@@ -5,8 +5,8 @@ from pathlib import Path
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError, CommandParser
-from django.utils import translation
 
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.lifecycle import transitions
 from boucle.foundation.lifecycle.enums import Reason, Role, State, Verb
 from boucle.foundation.lifecycle.transitions import Move
@@ -83,6 +83,6 @@ def _render_reasons() -> Iterator[str]:
 
 
 def _format_english_label(member: Any) -> str:
-    with translation.override("en"):
+    with use_language("en"):
         label = str(member.label)
     return label[0].lower() + label[1:]

@@ -11,7 +11,7 @@ from django.core.management.base import BaseCommand, CommandError
 
 from boucle.foundation.server import preload, supervisor
 from boucle.foundation.server.actions import servers, static_files
-from boucle.foundation.server.actions.settings import encrypt_former_secrets, save_listen_origin, save_time_zone
+from boucle.foundation.server.actions.settings import encrypt_former_secrets, save_listen_origin, save_local_defaults
 from boucle.foundation.server.backups import archive
 from boucle.foundation.server.queries import diagnostics
 
@@ -36,7 +36,7 @@ class Command(BaseCommand):
             raise CommandError(str(error)) from error
         servers.register_server()
         save_listen_origin(host=options["host"], port=options["port"])
-        save_time_zone()
+        save_local_defaults()
         encrypt_former_secrets()
         archive.delete_abandoned_folders(Path(settings.DATA))
         static_files.collect_if_changed()

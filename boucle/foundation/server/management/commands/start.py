@@ -21,7 +21,7 @@ from boucle.foundation.accounts import rules
 from boucle.foundation.core import progress
 from boucle.foundation.server import supervisor
 from boucle.foundation.server.actions import bootstrap
-from boucle.foundation.server.actions.settings import WILDCARD_TO_LOOPBACK, save_listen_origin, save_time_zone
+from boucle.foundation.server.actions.settings import WILDCARD_TO_LOOPBACK, save_listen_origin, save_local_defaults
 from boucle.foundation.server.queries import diagnostics
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
@@ -64,7 +64,7 @@ class Command(BaseCommand):
                 _("%(name)s is open; %(email)s is the coordinator.") % {"name": territory, "email": user.email}
             )
         save_listen_origin(host=options["host"], port=options["port"])
-        save_time_zone()
+        save_local_defaults()
         if options["only_make"]:
             self.print_welcome()
             return

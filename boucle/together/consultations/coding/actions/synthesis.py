@@ -4,12 +4,12 @@ import hashlib
 from collections.abc import Mapping
 
 from django.db import transaction
-from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.languages import use_language
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
@@ -56,7 +56,7 @@ def send_synthesis(*, consultation: Consultation, user: User) -> int:
     """
     rules.check_facilitate(consultation, user)
     language = consultation.contribution.language
-    with translation.override(language):
+    with use_language(language):
         body = format_email_body(consultation)
     if not body:
         raise NotAllowedError(_("There is nothing to send: write a synthesis or code some answers."))

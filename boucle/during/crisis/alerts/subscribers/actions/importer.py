@@ -107,7 +107,10 @@ def _select_rows_to_enrol(
     findings = Findings(warnings=list(parsed.warnings))
     accepted = []
     listed, former = (
-        [(person, rows.parse_row(person, territory.country, consent_columns)) for person in people]
+        [
+            (person, rows.parse_row(person, territory.country, consent_columns, territory.languages[0]))
+            for person in people
+        ]
         for people in (parsed.people, parsed.skipped)
     )
     for person, row in former:

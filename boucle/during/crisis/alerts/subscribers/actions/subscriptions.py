@@ -10,7 +10,6 @@ from django.db.models import F, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.crypto import constant_time_compare
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import events
@@ -23,6 +22,7 @@ from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.mutual_aid.register import remarks
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, person_names
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -98,7 +98,7 @@ def _send_code(subscriber: AlertSubscriber) -> None:
     key = f"alert-code:{subscriber.pk}"
     message = _("%(code)s is your code to get alerts. If you did not ask for it, ignore this message.") % {"code": code}
     if subscriber.channel == AlertChannel.SMS:
-        opt_out = phrases.get_phrase("opt_out", get_language()[:2]) if sms_queries.can_mention_stop() else ""
+        opt_out = phrases.get_phrase("opt_out", get_language_code()) if sms_queries.can_mention_stop() else ""
         enqueue.enqueue_sms(
             batch=key,
             number=subscriber.destination,

@@ -1,0 +1,77 @@
+"""Belgium."""
+
+from datetime import date
+
+from django.utils.translation import gettext_lazy as _
+
+from boucle.foundation.core.countries.table import Accessibility, Alerting, Country, Emergency, Licence, Link
+
+FLANDERS = "02000 1 20001 23 24 3 4 7"
+GERMAN_SPEAKING_COMMUNES = "63001 63012 63013 63023 63040 63048 63061 63067 63087"
+
+BELGIUM = Country(
+    code="BE",
+    time_zone="Europe/Brussels",
+    languages=("fr", "nl", "de", "en"),
+    language_areas={
+        "nl": tuple(f"BE-{each}" for each in FLANDERS.split()),
+        "de": tuple(f"BE-{each}" for each in GERMAN_SPEAKING_COMMUNES.split()),
+    },
+    licence=Licence("CC-BY-4.0", "CC BY 4.0", "https://creativecommons.org/licenses/by/4.0/"),
+    accessibility=Accessibility(
+        _("to the European standard EN 301 549, which Belgian law applies under Directive (EU) 2016/2102"),
+        Link("Unia", "https://www.unia.be/"),
+    ),
+    privacy_authority=Link(_("the Data Protection Authority"), "https://www.autoriteprotectiondonnees.be/"),
+    emergency=Emergency(
+        sentences=(
+            _("Call <b>112</b>; the police: <b>101</b>."),
+            _("If you have a hearing or speech impairment: the <b>112 BE</b> app, by text."),
+        ),
+        buttons=(Link(_("101 police"), "tel:101"),),
+        others=_('In writing: the 112 BE app. Suicide prevention: <a href="tel:080032123">0800 32 123</a>.'),
+        directory=(
+            ("Centrale d’urgence (pompiers, ambulance)", "112"),
+            ("Police (urgences)", "101"),
+            ("Tempête ou inondation, sans danger de mort", "1722"),
+            ("Centre Antipoisons", "070 245 245"),
+        ),
+    ),
+    alerting=Alerting(
+        advice=_(
+            "Boucle only reaches its subscribers. BE-Alert is launched by the mayor, the governor or the minister: "
+            "paste this text there."
+        ),
+        long_name=_("BE-Alert: email, voice, screens"),
+        short_name=_("BE-Alert: text message"),
+        is_cell_broadcast=False,
+        # Belgium has dismantled its national sirens.
+        without_sirens=("BE-Alert", _("The authorities warn by SMS, call or email. Sign up at be-alert.be.")),
+    ),
+    official_sites=(Link("IRM", "https://www.meteo.be/"), Link("BE-Alert", "https://www.be-alert.be/")),
+    gauge_networks="SPW, VMM, HIC",
+    risk_register=_(
+        "Belgium publishes no national list of the risks of each municipality: write them here one by one, from"
+        " your own inventory of risks."
+    ),
+    # No Belgian source warns of "power", the strain on the grid.
+    absent_hazards=frozenset({"cyclone", "volcano", "avalanche", "power"}),
+    geocode="NIS",
+    has_disciplines=True,
+    hall=_("Municipal offices"),
+    mayor=_("The burgomaster"),
+    command_post=_("Municipal crisis centre"),
+    medical_devices_task=_("With the CPAS and home nurses, plan help for people on a medical device"),
+    councils_installed=date(2024, 12, 10),
+    model_words={
+        "le **15** ou le **112**": "le **112**",
+        "le **18** ou le **112**": "le **112**",
+        "le **15**": "le **112**",
+        "appelez le **115**": "appelez le CPAS de la commune",
+        "le **3919**, jour et nuit, ou envoyez un SMS au **114**": "le **0800 30 030**, jour et nuit",
+        "la mairie": "la commune",
+        # Templates stored by earlier releases hold these two.
+        "Appelez le **115**": "Appelez le CPAS de la commune",
+        "Le **3919** répond jour et nuit ; par SMS, le **114**": "Le **0800 30 030** répond jour et nuit",
+    },
+)

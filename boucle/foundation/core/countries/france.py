@@ -1,0 +1,61 @@
+"""France."""
+
+from datetime import date
+
+from django.utils.translation import gettext_lazy as _
+
+from boucle.foundation.core.countries.table import Accessibility, Alerting, Country, Emergency, Link
+
+FRANCE = Country(
+    code="FR",
+    accessibility=Accessibility(
+        _("to the French accessibility standard (RGAA 4.1)"),
+        Link(
+            _("the Défenseur des droits (free of charge: Libre réponse 71120, 75342 Paris CEDEX 07)"),
+            "https://www.defenseurdesdroits.fr/",
+        ),
+    ),
+    privacy_authority=Link(_("the CNIL"), "https://www.cnil.fr/fr/plaintes"),
+    emergency=Emergency(
+        sentences=(
+            _("Call <b>15</b>, <b>18</b> or <b>112</b>."),
+            _("By text message, if you have a hearing or speech impairment: <b>114</b>."),
+        ),
+        buttons=(Link(_("15 ambulance"), "tel:15"), Link(_("18 fire brigade"), "tel:18")),
+        others=_(
+            'Police: <a href="tel:17">17</a>. By SMS: <a href="sms:114">114</a>. '
+            'Suicide prevention: <a href="tel:3114">3114</a>.'
+        ),
+        in_sms=_("call 112, or text 114"),
+        directory=(
+            ("Numéro d’urgence européen", "112"),
+            ("Sapeurs-pompiers", "18"),
+            ("SAMU", "15"),
+            ("Police ou gendarmerie", "17"),
+            ("Urgences par SMS (personnes sourdes ou malentendantes)", "114"),
+            ("Urgence sécurité gaz (GRDF)", "0 800 47 33 33"),
+        ),
+    ),
+    alerting=Alerting(
+        advice=_(
+            "Boucle only reaches its subscribers. FR-Alert is launched by the prefect: send this text to the "
+            "prefecture."
+        ),
+        long_name=_("FR-Alert"),
+    ),
+    official_sites=(
+        Link("Vigilance Météo-France", "https://vigilance.meteofrance.fr/"),
+        Link("Vigicrues", "https://www.vigicrues.gouv.fr/"),
+    ),
+    gauge_networks="Hub’Eau",
+    has_risk_register=True,
+    risk_register=_(
+        "The national list of the risks of each commune: in France the file “risques” of GASPAR, from Géorisques. "
+        "Only the communes of this plan are taken."
+    ),
+    geocode="INSEE",
+    has_inclusion_portal=True,
+    leaflet_name="DICRIM",
+    medical_devices_task=_("With the CCAS and the ARS, plan help for people on a medical device"),
+    councils_installed=date(2026, 4, 1),
+)

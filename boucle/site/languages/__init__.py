@@ -1,0 +1,1 @@
+"""Which pages exist in which language, and how a visitor gets theirs."""

@@ -1,0 +1,105 @@
+"""No page, document or message of a site names an institution, a law or a default of the other country."""
+
+import re
+from pathlib import Path
+
+import pytest
+from django.conf import settings
+from django.core import mail
+from django.test import Client
+from django.urls import reverse
+from django.utils.translation import gettext, pgettext
+
+from boucle.foundation.core import countries, languages
+from boucle.foundation.lifecycle import jobs
+from boucle.foundation.messages.jobs import send_all_due
+from boucle.foundation.sms.models import OutgoingSms
+from config import translations
+from tests.sweeps import routes
+from tests.sweeps.facts import build_real_town
+from tests.sweeps.readings import read_text, walk_site
+
+pytestmark = [pytest.mark.essential, pytest.mark.slow, pytest.mark.usefixtures("db", "gateway")]
+FRENCH = re.compile(
+    r"(?i:\bmairies?\b|\bmaires?\b|pr[ée]fe(ts?|cts?|ctures?|ctoral\w*)\b|plans? (communal )?de sauvegarde"
+    r"|conseil municipal|licence ouverte|etalab|gendarm|intercommunalité|réserve communale|cyclone|volcan|avalanche"
+    r"|géorisques|vigicrues|ecowatt|météo-france|hub’eau|enedis|\.gouv\.fr|défenseur des droits|Europe/Paris)"
+    r"|\b(GASPAR|EHPAD|RGAA|DICRIM|PCS|PICS|CCAS|ARS|SDIS|SAMU|ORSEC|CNIL|INSEE|FR-Alert|CGCT)\b|(tel|sms):(15|17|18|114)\b"
+)
+BELGIAN = re.compile(
+    r"(?i:bourgmestre|burgomaster|gouverneur|governor|échevin|maison communale|conseil communal|moniteur belge"
+    r"|be-alert|phase communale|Europe/Brussels|arrêté royal|\bunia\b)|\b(CPAS|PGUI|IRM|Dir-PC-Ops|112 BE)\b|tel:101\b"
+)
+FOREIGN = {"BE": FRENCH, "FR": BELGIAN}
+TOWNS = {"BE": "Esneux", "FR": "Nantua"}
+OF_BOTH = {
+    "the API is the same on every site": "opendata:openapi",
+    "an author may choose any open licence": "library:propose",
+}
+# The sources of messages that only a French site shows, by reason.
+ONLY_IN_FRANCE = {
+    "France's table, and the defaults that Belgium's replaces": "countries/france.py countries/table.py",
+    "forms leave out the hazards, types and duties of the other country": (
+        "situations/enums.py recovery/enums.py plans/enums.py dominos/wording.py law/deadlines.py"
+    ),
+    "only a French group writes an intermunicipal plan": (
+        "adoption/approvals.py interview/group_forms.py printing/groups.py sections/command_posts.py "
+        "entries/lines.html work/adopt.html"
+    ),
+    "a Belgian site cannot follow or import these French sources": (
+        "risk_import.py sources/actions/levels.py sources/error_messages.py sources/presets.py sources/sources.html "
+        "setup/forms.py setup/checklist.html"
+    ),
+    "a file may come under any licence": "opendata/forms.py",
+    "the command line names the sources of both countries": "diagnostics.py",
+    "the demo's towns": "boucle/demo/",
+}
+MARGIN = 40
+
+
+def read_everything(town, language):
+    """Yield each text with its route: what the public and an administrator who coordinates can open, then messages."""
+    type(town.user).objects.filter(pk=town.user.pk).update(is_staff=True)
+    town.client.defaults["HTTP_ACCEPT_LANGUAGE"] = language
+    town.publish()
+    public = ["/", reverse("offline:worker"), "/no-such-page/"]
+    with town.flood() as board:
+        staff = [board, reverse("site:setup"), reverse("plans:plan", args=[town.plan.slug])]
+        for client, urls in ((Client(HTTP_ACCEPT_LANGUAGE=language), public), (town.client, staff)):
+            yield from ((route, read_text(each)) for route, each in walk_site(client, urls, pages_per_route=4))
+        while jobs.process_outbox():
+            pass
+        send_all_due()
+        yield from (("emails", f"{each.subject} {each.body}") for each in mail.outbox)
+        yield from (("sms", each.text) for each in OutgoingSms.objects.all())
+
+
+@pytest.mark.parametrize(("country", "language"), [("BE", "fr"), ("BE", "en"), ("FR", "fr")])
+def test_a_site_names_nothing_of_the_other_country(country, language):
+    texts = list(read_everything(build_real_town(TOWNS[country], country), language))
+    assert len({route for route, _text in texts}) > 150
+    found = {}
+    for route, text in texts:
+        for each in FOREIGN[country].finditer(text) if route not in routes.list_named(OF_BOTH) else ():
+            around = " ".join(text[max(each.start() - MARGIN, 0) : each.end() + MARGIN].split())
+            found.setdefault(around, route)
+    assert not found, "\n".join(sorted(f"{route}: {around}" for around, route in found.items()))
+    [own] = [words for code, words in FOREIGN.items() if code != country]
+    assert any(own.search(text) for route, text in texts if route == "site:territory")
+
+
+def test_no_template_asks_which_country_it_is_in():
+    asks = re.compile(r"""\{%[^%]*(country|emergency)[\w.]* *(==|!=|in) *["'](fr|be)["']""", re.IGNORECASE)
+    templates = Path(settings.ROOT, "boucle").rglob("templates/**/*.*")
+    assert [each.name for each in templates if asks.search(each.read_text(encoding="utf-8"))] == []
+
+
+def test_no_message_that_a_crawl_might_miss_is_french_on_a_belgian_page():
+    french_only = routes.list_named(ONLY_IN_FRANCE)
+    found = []
+    for (context, message), path in translations.collect_used_ids().items():
+        with languages.use_language("fr", countries.BELGIUM):
+            text = pgettext(context, message) if context else gettext(message)
+        if FRENCH.search(text) and not any(each in path.as_posix() for each in french_only):
+            found.append(f"{path.relative_to(settings.ROOT)}: {text}")
+    assert not found, "\n".join(sorted(found))
