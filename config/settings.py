@@ -125,6 +125,7 @@ TEMPLATES = [
                 "boucle.site.templatetags.boucle",
                 "boucle.site.templatetags.components",
                 "boucle.site.templatetags.formatting",
+                "boucle.site.templatetags.languages",
                 "boucle.foundation.documents.templatetags.documents",
                 "boucle.foundation.figures.templatetags.figures",
             ],

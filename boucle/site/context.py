@@ -22,6 +22,7 @@ from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.core import clock, countries, languages, restores
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.situations.views.layout import set_page_language
 from boucle.foundation.territories.models import Territory
 from boucle.site import queries
 from boucle.site.registry import navigation, staff_menu
@@ -35,7 +36,7 @@ class OtherLanguage:
 
 
 def layout(request: HttpRequest) -> dict[str, Any]:
-    territory = request.territory if hasattr(request, "territory") else queries.get_only_territory()
+    territory = request.territory if hasattr(request, "territory") else _enter_only_territory(request)
     home = navigation.find_home_territory(territory)
     return {
         "site_name": settings.BOUCLE["NAME"],
@@ -49,6 +50,7 @@ def layout(request: HttpRequest) -> dict[str, Any]:
         "banner_situations": SimpleLazyObject(lambda: _list_banner_situations(request, home)),
         "emergency": SimpleLazyObject(lambda: _find_country(request, territory).emergency),
         "country": SimpleLazyObject(languages.get_country),
+        "site_language_code": settings.LANGUAGE_CODE,
         "other_languages": SimpleLazyObject(lambda: _list_other_languages(request, home)),
         "my_space_url": reverse("accounts:account"),
         "standby_banner": getattr(request, "standby_banner", None),
@@ -58,6 +60,13 @@ def layout(request: HttpRequest) -> dict[str, Any]:
         "workspace": SimpleLazyObject(lambda: build_workspace(request)),
         "staff_menu": SimpleLazyObject(lambda: staff_menu.build_staff_menu(request)),
     }
+
+
+def _enter_only_territory(request: HttpRequest) -> Territory | None:
+    only = queries.get_only_territory()
+    if only and only.own_language:
+        set_page_language(request, only)
+    return only
 
 
 def _list_banner_situations(request: HttpRequest, home: Territory | None) -> list[Situation]:

@@ -32,6 +32,7 @@ NOT_WORDS = {
     "it is the trap for robots": "website",
 }
 SKIPPED = {name for names in NOT_WORDS.values() for name in names.split()}
+FLOOD_NAME = "Crue de janvier"
 LETTERS = str.maketrans("0123456789", "bcdfghjklm")
 
 
@@ -109,7 +110,7 @@ class Town(Village):
         """Start a flood and evacuate the sector, then take it all back. Yield its room's first page."""
         with transaction.atomic():
             scenario = self.plan.scenarios.get(hazard="flood")
-            situation = plan_active.activation(scenario, nature=Nature.REAL, name="Crue de janvier").situation
+            situation = plan_active.activation(scenario, nature=Nature.REAL, name=FLOOD_NAME).situation
             board = reverse("crisis:board", args=[situation.pk])
             self.client.get(board)
             page = self.client.get(

@@ -14,7 +14,9 @@ from boucle.foundation.core import countries, languages
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.messages.jobs import send_all_due
 from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.territories.actions import open_territory
 from config import translations
+from tests.factories import contributions
 from tests.sweeps import routes
 from tests.sweeps.facts import build_real_town
 from tests.sweeps.readings import read_text, walk_site
@@ -54,19 +56,21 @@ ONLY_IN_FRANCE = {
     "the command line names the sources of both countries": "diagnostics.py",
     "the demo's towns": "boucle/demo/",
 }
+OF_A_RECORD = ("/room/", "/s/", "/f/")  # the URLs of a commune's pages that do not name it
 MARGIN = 40
 
 
-def read_everything(town, language):
+def read_everything(town, language, is_its_own=lambda url: True):
     """Yield each text with its route: what the public and an administrator who coordinates can open, then messages."""
     type(town.user).objects.filter(pk=town.user.pk).update(is_staff=True)
     town.client.defaults["HTTP_ACCEPT_LANGUAGE"] = language
     town.publish()
-    public = ["/", reverse("offline:worker"), "/no-such-page/"]
+    public = ["/", reverse("site:territory", args=[town.place.slug]), reverse("offline:worker"), "/no-such-page/"]
     with town.flood() as board:
         staff = [board, reverse("site:setup"), reverse("plans:plan", args=[town.plan.slug])]
         for client, urls in ((Client(HTTP_ACCEPT_LANGUAGE=language), public), (town.client, staff)):
-            yield from ((route, read_text(each)) for route, each in walk_site(client, urls, pages_per_route=4))
+            pages = walk_site(client, urls, pages_per_route=4)
+            yield from ((route, read_text(each)) for route, each in pages if is_its_own(each.wsgi_request.path))
         while jobs.process_outbox():
             pass
         send_all_due()
@@ -74,18 +78,29 @@ def read_everything(town, language):
         yield from (("sms", each.text) for each in OutgoingSms.objects.all())
 
 
-@pytest.mark.parametrize(("country", "language"), [("BE", "fr"), ("BE", "en"), ("FR", "fr")])
-def test_a_site_names_nothing_of_the_other_country(country, language):
-    texts = list(read_everything(build_real_town(TOWNS[country], country), language))
-    assert len({route for route, _text in texts}) > 150
+def list_foreign(texts, country):
     found = {}
     for route, text in texts:
         for each in FOREIGN[country].finditer(text) if route not in routes.list_named(OF_BOTH) else ():
             around = " ".join(text[max(each.start() - MARGIN, 0) : each.end() + MARGIN].split())
-            found.setdefault(around, route)
-    assert not found, "\n".join(sorted(f"{route}: {around}" for around, route in found.items()))
+            found.setdefault((route, each[0]), f"{route}: {around}")
+    return sorted(found.values())
+
+
+@pytest.mark.parametrize(("country", "language"), [("BE", "fr"), ("BE", "en"), ("FR", "fr")])
+def test_a_site_names_nothing_of_the_other_country(country, language):
+    texts = list(read_everything(build_real_town(TOWNS[country], country), language))
+    assert len({route for route, _text in texts}) > 150
+    assert not (found := list_foreign(texts, country)), "\n".join(found)
     [own] = [words for code, words in FOREIGN.items() if code != country]
     assert any(own.search(text) for route, text in texts if route == "site:territory")
+
+
+def test_a_belgian_commune_keeps_its_words_on_a_site_that_also_serves_france():
+    town = build_real_town(TOWNS["BE"], "BE")
+    open_territory(territory=contributions.commune())
+    texts = read_everything(town, "fr", lambda url: town.place.slug in url or url.startswith(OF_A_RECORD))
+    assert not (found := list_foreign(texts, "BE")), "\n".join(found)
 
 
 def test_no_template_asks_which_country_it_is_in():

@@ -19,9 +19,11 @@ class TownConfig(AppConfig):
 
     def _share_instructions(self) -> None:
         from boucle.before.town import events
-        from boucle.before.town.risks import actions, queries
+        from boucle.before.town.risks import actions, advice, queries
+        from boucle.foundation.core import stock_phrases
         from boucle.foundation.situations import registry
 
+        stock_phrases.register(step for each in (advice.GENERAL, *advice.ADVICE.values()) for step in each.steps)
         events.entries_changed.connect(actions.share_instructions)
         registry.INSTRUCTION_FINDERS.append(queries.list_crisis_instructions)
 

@@ -14,6 +14,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.languages import get_language_code
 
 NBSP = "\u00a0"
+DAY_PATTERNS = {"de": "j."}
 DAWN, NOON, EVENING = 5, 12, 18
 MAX_DAYS_AS_DAYS, MAX_DAYS_AS_WEEKS, MAX_DAYS_AS_MONTHS = 14, 60, 730
 DAYS_IN_WEEK, DAYS_IN_MONTH, DAYS_IN_YEAR = 7, 30.44, 365.25
@@ -190,8 +191,9 @@ def _apply_pattern(value: datetime | date | None, pattern: str) -> str:
     if value is None:
         return ""
     local_value = _to_local(value)
-    first = _is_french() and local_value.day == 1
-    return formats.date_format(local_value, pattern.format(r"j\e\r" if first else "j"))
+    is_first = _is_french() and local_value.day == 1
+    day = r"j\e\r" if is_first else DAY_PATTERNS.get(get_language_code(), "j")
+    return formats.date_format(local_value, pattern.format(day))
 
 
 def _format_part_of_day(local_value: datetime | date) -> str:

@@ -49,6 +49,11 @@ def get_region(country: str, territory_code: str) -> str:
     return COLLECTIVITIES.get(territory_code.removeprefix("FR-")[:3], country) if country == "FR" else country
 
 
+def find_region(number: str) -> str:
+    """Return the country or territory, such as "GB" or "JE", whose numbering plan holds a number in E.164 format."""
+    return phonenumbers.region_code_for_number(phonenumbers.parse(number)) or ""
+
+
 def get_calling_code(region: str) -> str:
     return f"+{phonenumbers.country_code_for_region(region)}"
 

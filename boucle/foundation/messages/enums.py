@@ -53,6 +53,10 @@ class Template(models.TextChoices):
     SIGNAL_CHECKED = "signal_checked", _("outcome of your report")
 
 
+# These also exist in Dutch and German. Of HELP, only the receipt of a request is written in them.
+RESIDENT_TEMPLATES = (Template.ALERT, Template.PRERENDERED, Template.HELP, Template.RECEIPT, Template.SIGNAL_CHECKED)
+
+
 class ErrorType(models.TextChoices):
     """Why an email was not sent, classified by what must be fixed."""
 

@@ -13,8 +13,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import cache_control, never_cache
 from django.views.decorators.http import require_safe
 
-from boucle.foundation.core import page_cache
-from boucle.foundation.core.languages import use_language
+from boucle.foundation.core import languages, page_cache
 
 WORKER_PATH = Path(__file__).parent / "static" / "offline" / "worker.js"
 
@@ -24,8 +23,8 @@ WORKER_PATH = Path(__file__).parent / "static" / "offline" / "worker.js"
 def serve_worker(request: HttpRequest) -> HttpResponse:
     """Serve the service worker, which saves pages and shows notifications."""
     labels = {}
-    for code, _name in settings.LANGUAGES:
-        with use_language(code):
+    for code in languages.NAMES:
+        with languages.use_resident_language(code):
             labels[code] = {
                 "copy": _("No connection. Copy saved on {time}."),
                 "slow": _("The site is slow. This copy of {time} may lack the latest alerts."),

@@ -32,7 +32,7 @@ declare(
 declare_impersonal("personal_data", PendingErasure="keys watched", Ending="kind content")
 declare_impersonal(
     "territories",
-    Territory="code slug name country logo tools",
+    Territory="code slug name country language logo tools",
     Logo="image",
     Profile="official_name former_names publisher contact officer sms_sender email_name reply_to",
     Departure="address phone website",

@@ -7,6 +7,7 @@ from django.conf import settings
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from boucle.foundation.core import stock_phrases
 from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.situations.enums import INSTRUCTION_LANGUAGES, PUBLIC_NATURES, Hazard, Nature, Phase
 from boucle.foundation.territories.enums import Level
@@ -38,7 +39,7 @@ class Theme(models.Model):
 
     @property
     def name(self) -> str:
-        return self.name_en if get_language_code() == "en" else self.name_fr
+        return self.name_en if get_language_code() == "en" else stock_phrases.translate(self.name_fr)
 
 
 class Template(models.Model):
@@ -163,6 +164,13 @@ class Situation(models.Model):
         """Return whether the situation names its communes, and this commune is not one of them."""
         affected = self.communes.all()
         return place.level == Level.COMMUNE and bool(affected) and place not in affected
+
+    def find_translated_line(self, line: str) -> str | None:
+        """Return one instruction as staff translated it into the active language, if they did so line by line."""
+        wanted = (lines for code, _name, lines in self.list_translations() if code == get_language_code())
+        translated = next(wanted, [])
+        is_parallel = len(translated) == len(self.instructions) and line in self.instructions
+        return translated[self.instructions.index(line)] if is_parallel else None
 
     def list_translations(self) -> list[tuple[str, str, list[str]]]:
         """Return each translation's code, language name and lines.

@@ -9,8 +9,8 @@ from typing import Any, TypedDict, cast
 
 from django.db.models import F, OuterRef, Q, QuerySet, Subquery, prefetch_related_objects
 
-from boucle.foundation.core import clock, fast_select, formatting
-from boucle.foundation.core.languages import site_language
+from boucle.foundation.core import clock, fast_select, formatting, stock_phrases
+from boucle.foundation.core.languages import site_language, use_resident_language
 from boucle.foundation.situations import registry
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.situations.models import Situation, SituationQuerySet, Template, Theme
@@ -266,8 +266,10 @@ def list_instructions(chosen: Template | None, territory: Territory, hazard: str
 @site_language()
 def build_default_name(event: object, territory: Territory) -> str:
     """Name a crisis so that it cannot be taken for a neighbour's, or for last year's: its event, place and day."""
-    end = f", {territory.name[:MAX_PLACE_LENGTH]}, {formatting.format_short_date(clock.today())}"
-    return str(event)[: MAX_NAME_LENGTH - len(end)] + end
+    label = str(event)
+    with use_resident_language(territory.own_language):
+        end = f", {territory.name[:MAX_PLACE_LENGTH]}, {formatting.format_short_date(clock.today())}"
+        return stock_phrases.translate(label)[: MAX_NAME_LENGTH - len(end)] + end
 
 
 def _localize(text: str, territory: Territory) -> str:

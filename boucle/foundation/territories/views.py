@@ -7,7 +7,7 @@ from django.views.decorators.cache import cache_control, never_cache
 from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_POST, require_safe
 
-from boucle.foundation.core import text
+from boucle.foundation.core import languages, text
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.territories import queries
 from boucle.foundation.territories.addresses import coverage, reader
@@ -35,7 +35,7 @@ def suggest_communes(request: HttpRequest) -> HttpResponse:
 @never_cache
 @require_POST
 def suggest_addresses(request: HttpRequest) -> HttpResponse:
-    """Show what is understood of a form's `address` and `commune`, in the territory `?dans=`.
+    """Show what is understood of a form's `address` and `commune`, in the territory `?dans=` and its page's `language`.
 
     It takes a POST because an address may be personal, and URLs are logged.
     """
@@ -49,7 +49,8 @@ def suggest_addresses(request: HttpRequest) -> HttpResponse:
     own_reader = reader.Reader(commune if commune and is_served else around)
     address = own_reader.read(query)
     context = {"location": address, "addresses": own_reader.suggest(address) if address.is_doubtful else []}
-    return HttpResponse(render_to_string("territories/addresses.html", context))
+    with languages.use_resident_language(request.GET.get("language", languages.get_language_code())):
+        return HttpResponse(render_to_string("territories/addresses.html", context))
 
 
 @require_safe

@@ -7,6 +7,5 @@ BY_NAMESPACE = {
         "erase_report sign_up confirm_subscription subscription"
     ),
     "offline": "saved",
-    "territories": "address",
 }
 RESIDENT_ROUTES = frozenset(f"{space}:{name}" for space, names in BY_NAMESPACE.items() for name in names.split())

@@ -16,6 +16,7 @@ from django.db.models import Q
 from django.test import Client
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.core.page_cache.cache_control import CACHE_HEADER
 from boucle.foundation.territories.models import Territory
 from boucle.site.static_copy import engine, sharing
@@ -99,8 +100,9 @@ class Crawler:
     def _request(self, url: str) -> Any:
         self._client.cookies.clear()
         origin = urlsplit(self.origin)
-        headers = {"Host": origin.netloc, "Accept": "text/html,*/*", "Accept-Language": settings.LANGUAGE_CODE}
-        response = self._client.get(url, secure=origin.scheme == "https", headers=headers)
+        headers = {"Host": origin.netloc, "Accept": "text/html,*/*"}
+        with site_language():  # a request leaves its page's language active
+            response = self._client.get(url, secure=origin.scheme == "https", headers=headers)
         # Abort on a server error. Otherwise the failing pages would be deleted from the existing copy.
         if response.status_code >= HTTPStatus.TOO_MANY_REQUESTS:
             message = _("%(url)s answered with error %(code)s. The copy has not been changed.")

@@ -4,6 +4,7 @@ import json
 import re
 import zlib
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import AbstractContextManager
 from functools import cache, partial
 from itertools import chain
 from pathlib import Path
@@ -20,6 +21,7 @@ from django.utils.translation import gettext as _
 from boucle.commons.maps.queries import background
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.languages import get_language_code, use_resident_language
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.site.static_copy import engine, folder, queries
@@ -91,8 +93,7 @@ class _SiteCopy:
         self.phone = find_help_phone(self.territory) if is_alone else ""
         home = reverse("site:territory", args=[self.territory.slug]) if is_alone else "/"
         self.home = f"{home}s/{situation.slug}/" if situation else home
-        self.search_form = self.render("search_form")
-        self.calls_by_slug = {"": self.render("call")}
+        self.calls: dict[tuple[str, str], str] = {}  # by a commune's slug and a language
 
     def crawl_alerts(self) -> None:
         self.crawler.sharing.refresh()
@@ -155,7 +156,7 @@ class _SiteCopy:
                 self.aliases.add(alias)
                 builders[alias] = partial(_fill_commune, build, alias)
         builders["/"] = partial(self._copy_page, "/", self.home)
-        builders[engine.CALL_PAGE] = partial(self._build_page, engine.CALL_PAGE, self.render("call_page"))
+        builders[engine.CALL_PAGE] = partial(self._build_page, engine.CALL_PAGE, "call_page")
         if not self.is_partial:
             builders[engine.SEARCH_PAGE] = self._build_search_page
         return builders
@@ -166,45 +167,49 @@ class _SiteCopy:
 
     def _copy_page(self, url: str, live_url: str, group: Territory | None = None) -> bytes:
         page = self._load_page(live_url)
-        engine.replace_forms(page, self.search_form, self._render_whom_to_call(live_url))
-        return self._convert_to_static(page, url, live_url, group)
+        with self._use_language_of(page):
+            engine.replace_forms(page, self.render("search_form"), self._render_whom_to_call(live_url))
+            return self._convert_to_static(page, url, live_url, group)
+
+    def _use_language_of(self, page: Any) -> AbstractContextManager[None]:
+        """Residents' pages are copied in their commune's language, and the others in the site's."""
+        return use_resident_language(page.get("lang", ""), self.territory.national)
 
     def _render_whom_to_call(self, url: str) -> str:
         """A commune's page gives its own town hall's number."""
         slug = engine.split_url(url)[0]
-        if slug not in self.calls_by_slug:
-            place = self.places[slug]
-            self.calls_by_slug[slug] = self.render(
-                "call", phone=find_help_phone(place), emergency=place.country.lower()
-            )
-        return self.calls_by_slug[slug]
+        key = (slug, get_language_code())
+        if key not in self.calls:
+            place = self.places[slug] if slug else self.territory
+            self.calls[key] = self.render("call", phone=find_help_phone(place), emergency=place.national.emergency)
+        return self.calls[key]
 
     def _build_search_page(self) -> bytes:
         # Browsers do not let a file:// page fetch other files, so the outline is embedded as a data: URL.
         outline = f"data:application/json,{quote(json.dumps(background.serialize_background(self.territory)))}#"
-        return self._build_page(
-            engine.SEARCH_PAGE, self.render("search", entries=self._list_entries(), outline=outline)
-        )
+        return self._build_page(engine.SEARCH_PAGE, "search", entries=self._list_entries(), outline=outline)
 
     def _load_page(self, url: str) -> Any:
         page = engine.parse_page(zlib.decompress(self.crawler.pages[url]))
         engine.strip_page(page, is_archive=self.situation is not None)
         # Remove the date from the footer, or every page would change at each export. The banner shows the date.
-        page_date = re.escape(_("Page of %(moment)s.") % {"moment": "MOMENT"}).replace("MOMENT", ".*")
+        with self._use_language_of(page):
+            page_date = re.escape(_("Page of %(moment)s.") % {"moment": "MOMENT"}).replace("MOMENT", ".*")
         for paragraph in page.xpath("//footer[not(ancestor::main)]/div/p[last()]"):
             words = re.sub(page_date, "", paragraph.text_content(), flags=re.DOTALL)
             paragraph.clear()
             paragraph.text = words
         return page
 
-    def _build_page(self, url: str, markup: str) -> bytes:
+    def _build_page(self, url: str, template: str, **context: Any) -> bytes:
         page = self._load_page(self.home)
-        main = engine.parse_page(markup.encode()).find(".//main")
-        engine.replace_forms(page, "", "")
-        home_main = page.find(".//main")
-        home_main.getparent().replace(home_main, main)
-        page.find(".//title").text = f"{engine.get_text(main.find('.//h1'))} · {self.territory.name}"
-        return self._convert_to_static(page, url, self.home)
+        with self._use_language_of(page):
+            main = engine.parse_page(self.render(template, **context).encode()).find(".//main")
+            engine.replace_forms(page, "", "")
+            home_main = page.find(".//main")
+            home_main.getparent().replace(home_main, main)
+            page.find(".//title").text = f"{engine.get_text(main.find('.//h1'))} · {self.territory.name}"
+            return self._convert_to_static(page, url, self.home)
 
     def _convert_to_static(self, page: Any, url: str, live_url: str, group: Territory | None = None) -> bytes:
         engine.add_banner_and_noindex(page, self.render("banner", has_own_date=self.is_partial, group=group))

@@ -7,7 +7,7 @@ from django.utils.safestring import SafeString
 
 from boucle.commons.search.lists import projection
 from boucle.during.crisis.shelters.queries import PublicShelter, list_public_shelters
-from boucle.foundation.core import countries, icons, languages
+from boucle.foundation.core import countries, icons
 from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
@@ -18,7 +18,6 @@ from boucle.site.registry import navigation
 from boucle.site.templatetags import components
 
 register = template.Library()
-register.simple_tag(languages.get_language_code, name="language_code")
 
 EXERCISE_NATURES = frozenset({Nature.EXERCISE, Nature.TEST})
 STATE_TONES: dict[str, str] = {State.PROPOSED: "info", State.RETURNED: "warning", State.PUBLISHED: "success"}

@@ -82,3 +82,10 @@ def test_a_plan_of_an_earlier_release_keeps_its_text_and_is_offered_what_it_lack
     assert (verdicts["coordination-field"], verdicts["coordination-committee"]) == ("covered", "covered")
     assert Card.objects.get(role="Bourgmestre").steps == ["Informer le gouverneur (1 h)"]
     assert plan.milestones.count() == 1
+
+
+def test_the_printed_plan_has_its_annexes_and_asks_for_the_tranche_of_a_load_shedding(town):
+    town.answer(ANSWERS | {"risks": {"hazards": ["shedding"]}, "roles": ROLES, "contacts": {}})
+    printed = " ".join(read_pdf(get(Plan.objects.get(), "staff/plan.pdf")))
+    wanted = ("Liste de diffusion", "Glossaire", "Tranche du plan de délestage", "Communiqué de presse")
+    assert [each for each in wanted if each not in printed] == []

@@ -24,12 +24,14 @@ from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.documents.responses import send_document
 from boucle.foundation.messages.models import get_delivery_state
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.situations.views import layout
 
 
 @member_view("GET", "POST")
 def start(request: MemberRequest, number: int) -> HttpResponse:
     """Start a commune's recovery from a crisis, which may still be open."""
     situation = get_object_or_404(Situation, pk=number)
+    layout.set_page_language(request, situation.territory)
     communes = recoveries.select_startable_communes(situation, request.user)
     if not communes:
         started = or_404(recoveries.select_operated(request.user).filter(situation=situation).first())

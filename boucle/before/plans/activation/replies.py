@@ -6,13 +6,15 @@ from typing import NamedTuple
 from boucle.foundation.core import text
 from boucle.foundation.danger import detector
 
-YES = frozenset("ok okay oui yes ja arrive viens present presente dispo disponible route coming".split())
-NO = frozenset("non no nee nein pas indispo indisponible absent absente impossible unavailable".split())
+YES = frozenset("ok okay oui yes ja arrive viens present presente dispo disponible route coming kom komme".split())
+NO = frozenset("non no nee neen nein pas indispo indisponible absent absente impossible unavailable".split())
 FILLERS = frozenset(
-    "j je suis serai la y en dans d ici environ env merci desole desolee ne n peux venir finalement in sorry".split()
+    """
+    j je suis serai la y en dans d ici environ env merci desole desolee ne n peux venir finalement in sorry ik ich
+    """.split()
 )
 # Alone, these words are too short for the danger detector.
-CALLS_FOR_HELP = frozenset("aide help hilfe hulp secours sos transport".split())
+CALLS_FOR_HELP = frozenset("aide help hilfe hulp secours sos transport vervoer".split())
 DELAY = re.compile(r"(\d{1,2}) ?h(?:eures?|ours?)? ?(\d\d)?\b|(\d{1,3}) ?(?:minutes?|mins?|mn|m)?\b")
 MAX_HOURS = 3  # "23 h" is a time of day rather than a delay
 
@@ -37,7 +39,15 @@ def parse_reply(message: str) -> Reply | None:
 
 
 def is_courtesy(message: str) -> bool:
-    return " ".join(text.tokenize(message)) in ("merci", "bien recu", "recu", "thanks", "a tout de suite")
+    return " ".join(text.tokenize(message)) in (
+        "merci",
+        "bien recu",
+        "recu",
+        "thanks",
+        "danke",
+        "bedankt",
+        "a tout de suite",
+    )
 
 
 def may_call_for_help(message: str) -> bool:

@@ -33,6 +33,7 @@ from boucle.foundation.documents.blocks import Document
 from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.situations.views import layout
 
 MAX_ROLE_LENGTH = 120
 
@@ -171,6 +172,7 @@ def load_readable_plan(request: HttpRequest, plan: Plan, *, is_staff: bool) -> P
     A partner who asks for the staff version gets theirs. Raises for anybody else, and Http404 for the public version of
     an unpublished plan.
     """
+    layout.set_page_language(request, plan.territory)
     if is_staff and not rules.is_staff(plan, request.user) and rules.is_partner(plan, request.user):
         return content.load_plan_content(plan, is_staff=False, is_partner=True)
     if is_staff:

@@ -6,6 +6,7 @@ from boucle.before.plans.sheets.blocks import iter_vulnerable_homes
 from boucle.before.plans.sheets.queries import Sheets
 from boucle.before.town.enums import StakeType
 from boucle.before.town.models import Site
+from boucle.foundation.core.languages import get_country
 from boucle.foundation.documents.blocks import Block, Part, Table
 
 WARNED_FIRST = (StakeType.CARE, StakeType.HOSPITAL, StakeType.SCHOOL, StakeType.CAMP, StakeType.FARM, StakeType.NETWORK)
@@ -13,7 +14,8 @@ MAX_SITES = 60
 
 
 def build_part(sheets: Sheets) -> Part:
-    announced = (_("Day and hours"), _("Streets or districts"), _("Announced by, and when"))
+    announced: tuple[str, ...] = (_("Day and hours"), _("Streets or districts"), _("Announced by, and when"))
+    announced += tuple(map(str, get_country().shedding_facts))
     blocks: list[Block] = [
         Table(_("What is announced"), ("", ""), [(each, "") for each in announced], widths=(1, 2), row_height_mm=12),
         Table(

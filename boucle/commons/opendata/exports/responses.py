@@ -19,6 +19,7 @@ from boucle.commons.search.lists.filters import BaseFilter
 from boucle.foundation.core import clock, csv_writer, downloads, page_cache
 from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.views import layout
 
 FORMATS = {
     "json": "application/json",
@@ -61,6 +62,7 @@ def export_response(request: HttpRequest, search_filter: BaseFilter, format_name
 
     CSV and GeoJSON stream every row, JSON holds one page, Atom the newest 50. Raises PermissionDenied for an exercise.
     """
+    layout.set_page_language(request, search_filter.territory)  # its country gives the licence
     if search_filter.situation is not None and search_filter.situation.nature not in PUBLIC_NATURES:
         raise PermissionDenied(_("This is an exercise: its data is never exported."))
     search_filter = records.restrict_to_shareable(search_filter)

@@ -1,6 +1,7 @@
 """An alert's texts in each language, for display and for pasting into other alerting systems."""
 
 from collections.abc import Mapping, Sequence
+from contextlib import AbstractContextManager
 from dataclasses import dataclass, replace
 from datetime import datetime
 from decimal import Decimal
@@ -9,11 +10,11 @@ from typing import Any
 
 from django.conf import settings
 from django.urls import reverse
-from django.utils import formats, timezone, translation
+from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.during.crisis.alerts import changes, named_shelters
+from boucle.during.crisis.alerts import changes, named_shelters, translations
 from boucle.during.crisis.alerts.engine import paste_texts, phrases
 from boucle.during.crisis.enums import CapMessageType, CapStatus
 from boucle.during.crisis.geometry import areas
@@ -21,7 +22,7 @@ from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.instructions import responses
 from boucle.during.crisis.models import PublicAlert, Shelter
 from boucle.during.crisis.shelters.queries import list_real_shelters
-from boucle.foundation.core import clock, formatting, sms
+from boucle.foundation.core import clock, formatting, languages, sms
 from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.sms import links
@@ -51,6 +52,8 @@ class AlertText:
     untranslated_steps: int  # how many steps are untranslated; an untranslated custom headline counts as one
     streets: Sequence[str] = ()  # street names or a circle around an address, then the areas left out
     local_address: str = ""  # the same page for the reader's own commune
+    kept: Sequence[str] = ()  # the words that nobody translated, which stay in `kept_language`
+    kept_language: str = ""
 
     @property
     def link(self) -> str:
@@ -129,12 +132,13 @@ class LocalizedAlert:
     @cached_property
     def localized_texts(self) -> list[AlertText]:
         language = get_page_language()
-        texts = build_alert_texts(self.alert)
+        others = (each for each in self.alert.texts if each["language"] != language)
+        texts = [_build_reader_text(self.alert, language), *(build_alert_text(self.alert, each) for each in others)]
         if self.is_lapsed:
             texts = [replace(each, until=_format_lapse(self.alert, each.language)) for each in texts]
         if self.is_beside_evacuation:
             texts = [replace(each, steps=responses.drop_waiting_advice(each.steps)) for each in texts]
-        return sorted(texts, key=lambda each: each.language != language or each.untranslated_steps > 0)
+        return texts
 
     @property
     def first(self) -> AlertText:
@@ -244,8 +248,8 @@ def get_page_language() -> str:
     return get_language_code()
 
 
-def _use_language(language: str) -> translation.override:
-    return translation.override(language if language in dict(settings.LANGUAGES) else "en")
+def _use_language(language: str) -> AbstractContextManager[None]:
+    return languages.use_resident_language(language if language in languages.NAMES else "en")
 
 
 def _format_lapse(alert: PublicAlert, language: str) -> str:
@@ -253,6 +257,17 @@ def _format_lapse(alert: PublicAlert, language: str) -> str:
         text = _("Last instruction, given on %(day)s at %(time)s, not yet renewed or lifted")
     given = timezone.localtime(alert.sent_at)
     return text % {"day": formatting.format_compact_date(given), "time": formatting.format_compact_time(given)}
+
+
+def _build_reader_text(alert: PublicAlert, language: str) -> AlertText:
+    """Return the whole alert in a reader's language, as their SMS gives it, whether or not staff chose that one."""
+    main = alert.texts[0]
+    if language == main["language"]:
+        return build_alert_text(alert, main)
+    completed = translations.complete(alert, language)
+    completed["description"] = completed["description"] or main.get("description", "")
+    kept = [main["headline"], main.get("description", ""), *main["steps"]]
+    return replace(build_alert_text(alert, completed), kept=kept, kept_language=main["language"])
 
 
 def build_alert_texts(alert: PublicAlert) -> list[AlertText]:

@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.enums import SourceType
 from boucle.during.crisis.models import Source
+from boucle.foundation.core import countries
 from boucle.foundation.territories.models import Territory
 
 METEOALARM_URL = "https://feeds.meteoalarm.org/feeds/meteoalarm-legacy-atom"
@@ -58,20 +59,22 @@ def get_ecowatt_credentials() -> str:
 
 
 def list_presets(territory: Territory) -> list[SourcePreset]:
-    if territory.country == "BE":
-        civil = _("What the crisis centre, governors and mayors tell the public.")
-        weather = _("Storms, rain, snow, heat: the official warnings of each province.")
-        return [
-            SourcePreset("be-alert", "BE-Alert", SourceType.ALERTS, BE_ALERT_URL, civil),
-            SourcePreset("meteoalarm", "IRM (MeteoAlarm)", SourceType.ALERTS, f"{METEOALARM_URL}-belgium", weather),
-        ]
-    if territory.country != "FR" or _is_overseas(territory):
+    if territory.national is countries.FRANCE and _is_overseas(territory):
         return []
+    known = {each.name: each for each in _list_all_presets()}
+    return [known[name] for name in territory.national.warning_sources]
+
+
+def _list_all_presets() -> list[SourcePreset]:
+    civil = _("What the crisis centre, governors and mayors tell the public.")
+    provinces = _("Storms, rain, snow, heat: the official warnings of each province.")
     weather = _("Storms, rain and floods, snow, heat: the official warnings of each department.")
     direct = _("The same warnings as MeteoAlarm, straight from Météo-France. With both on, each is shown twice.")
     floods = _("The flood warning level of the monitored rivers near the territory.")
     power = _("Strain on the national power grid and the risk of cuts, up to three days ahead.")
     return [
+        SourcePreset("be-alert", "BE-Alert", SourceType.ALERTS, BE_ALERT_URL, civil),
+        SourcePreset("meteoalarm", "IRM (MeteoAlarm)", SourceType.ALERTS, f"{METEOALARM_URL}-belgium", provinces),
         SourcePreset("meteoalarm", "Météo-France (MeteoAlarm)", SourceType.ALERTS, f"{METEOALARM_URL}-france", weather),
         SourcePreset("vigilance", "Vigilance Météo-France", SourceType.WEATHER, VIGILANCE_URL, direct),
         SourcePreset("vigicrues", "Vigicrues", SourceType.FLOODS, VIGICRUES_URL, floods),

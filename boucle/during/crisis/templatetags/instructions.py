@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from django import template
+from django.utils.html import format_html
 
 from boucle.during.crisis.alerts import banner, display, initial_data, public_orders
 from boucle.during.crisis.alerts.engine import phrases
@@ -86,3 +87,9 @@ def _was_written_before_return(situation: Situation) -> bool:
     if not ends or None in ends:
         return False
     return situation.reviewed_at is None or situation.reviewed_at <= max(filter(None, ends))
+
+
+@register.simple_tag
+def alert_words(text: display.AlertText, words: str) -> str:
+    """Mark the words of an alert that are not in its text's language."""
+    return format_html('<span lang="{}">{}</span>', text.kept_language, words) if words in text.kept else words

@@ -20,13 +20,14 @@ from boucle.foundation.core.fields import (
     UncheckedPhoneField,
     textarea,
 )
-from boucle.foundation.core.languages import get_language_code
+from boucle.foundation.core.languages import get_language_code, use_language
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.actions.contact import HomeDetails
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.addresses.fields import AddressField, AddressMixin
 from boucle.foundation.territories.forms import AddressChoiceForm, HelpPlaceForm, PlaceForm
 from boucle.foundation.territories.models import Territory
@@ -170,11 +171,11 @@ class NeedDetailsForm(SensitivitiesForm, TimeSlotsForm):
         super().__init__(*args, **options)
         theme = self.fields["theme"]
         assert isinstance(theme, forms.ChoiceField)
-        theme.choices = lambda: [("", "—"), *self.themes.items()]
+        theme.choices = lambda: [("", "—"), *((slug, each.name) for slug, each in self.themes.items())]
 
     @cached_property
-    def themes(self) -> dict[str, str]:
-        return dict(list_theme_choices())
+    def themes(self) -> dict[str, Theme]:
+        return {each.slug: each for each in situations_queries.list_root_themes()}
 
     def clean_due_on(self) -> Any:
         day = self.cleaned_data["due_on"]
@@ -184,7 +185,8 @@ class NeedDetailsForm(SensitivitiesForm, TimeSlotsForm):
 
     def format_title(self, place: Territory) -> str:
         """Return the need's title. It quotes none of the requester's words, because titles appear in emails."""
-        theme = self.themes.get(self.cleaned_data["theme"]) or _("Request for help")
+        with use_language(get_language_code()):  # staff read it, so never Dutch or German
+            theme = str(self.themes.get(self.cleaned_data["theme"]) or _("Request for help"))
         return fit(Contribution, "title", f"{theme}, {place.name}")
 
     def get_details(self) -> dict[str, Any]:

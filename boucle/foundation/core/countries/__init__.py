@@ -1,6 +1,6 @@
 """What differs between countries: one table for each, and the Belgian wording of messages in `wording`.
 
-Pages and actions read a `Country`, and never compare its code.
+Pages read a `Country`. Only the code of a national file format, service or law compares countries.
 """
 
 from boucle.foundation.core.countries.belgium import BELGIUM

@@ -49,6 +49,7 @@ BELGIUM = Country(
         without_sirens=("BE-Alert", _("The authorities warn by SMS, call or email. Sign up at be-alert.be.")),
     ),
     official_sites=(Link("IRM", "https://www.meteo.be/"), Link("BE-Alert", "https://www.be-alert.be/")),
+    warning_sources=("BE-Alert", "IRM (MeteoAlarm)"),
     gauge_networks="SPW, VMM, HIC",
     risk_register=_(
         "Belgium publishes no national list of the risks of each municipality: write them here one by one, from"
@@ -62,6 +63,7 @@ BELGIUM = Country(
     mayor=_("The burgomaster"),
     command_post=_("Municipal crisis centre"),
     medical_devices_task=_("With the CPAS and home nurses, plan help for people on a medical device"),
+    shedding_facts=(_("Tranche of the load-shedding plan (1 to 8), from the grid operator’s list of streets"),),
     councils_installed=date(2024, 12, 10),
     model_words={
         "le **15** ou le **112**": "le **112**",

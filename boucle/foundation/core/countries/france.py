@@ -47,6 +47,7 @@ FRANCE = Country(
         Link("Vigilance Météo-France", "https://vigilance.meteofrance.fr/"),
         Link("Vigicrues", "https://www.vigicrues.gouv.fr/"),
     ),
+    warning_sources=("Météo-France (MeteoAlarm)", "Vigilance Météo-France", "Vigicrues", "Ecowatt (RTE)"),
     gauge_networks="Hub’Eau",
     has_risk_register=True,
     risk_register=_(

@@ -58,6 +58,7 @@ class Country(NamedTuple):
     emergency: Emergency = Emergency()
     alerting: Alerting = Alerting()
     official_sites: tuple[Link, ...] = ()
+    warning_sources: tuple[str, ...] = ()  # the names of the presets that staff may follow
     gauge_networks: str = ""
     has_risk_register: bool = False  # a national list of each commune's risks
     risk_register: Text = _("No national list of risks is available for this country: enter them one by one.")
@@ -70,6 +71,7 @@ class Country(NamedTuple):
     mayor: Text = _("The mayor")
     command_post: Text = _("Municipal command post")
     medical_devices_task: Text = _("With the social services, plan help for people on a medical device")
+    shedding_facts: tuple[Text, ...] = ()  # to note when load shedding is announced
     councils_installed: date | None = None  # a day by which the last elected councils had taken office
     model_words: Mapping[str, str] = {}  # replaced, in order, in the French model situations
 

@@ -10,6 +10,7 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.decorators import method_decorator
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.core import form_pages, ids, page_cache
@@ -142,7 +143,7 @@ class ContributionPages(ABC):
     @require_form_methods
     def verify(self, request: HttpRequest, secret: str) -> HttpResponseBase:
         """Confirm that a contribution is still true."""
-        done = _("Thank you: %(yours)s is marked as checked today.")
+        done = gettext_lazy("Thank you: %(yours)s is marked as checked today.")
         return self.dispatch_private(
             request, secret, self.handle_confirmation, what="verify", act=actions.verify, done=done
         )
@@ -150,7 +151,7 @@ class ContributionPages(ABC):
     @require_form_methods
     def withdraw(self, request: HttpRequest, secret: str) -> HttpResponseBase:
         """Withdraw a contribution."""
-        done = _("Done: %(yours)s is no longer visible.")
+        done = gettext_lazy("Done: %(yours)s is no longer visible.")
         return self.dispatch_private(
             request, secret, self.handle_confirmation, what="withdraw", act=actions.withdraw, done=done
         )
@@ -158,7 +159,7 @@ class ContributionPages(ABC):
     @require_form_methods
     def restore(self, request: HttpRequest, secret: str) -> HttpResponseBase:
         """Restore a withdrawn or archived contribution."""
-        done = _("Done: %(yours)s has been restored.")
+        done = gettext_lazy("Done: %(yours)s has been restored.")
         return self.dispatch_private(
             request, secret, self.handle_confirmation, what="restore", act=actions.restore, done=done
         )

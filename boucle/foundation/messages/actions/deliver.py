@@ -9,6 +9,7 @@ import logging
 import os
 import smtplib
 import socket
+from contextlib import AbstractContextManager
 from datetime import date, datetime, timedelta
 from email.utils import formataddr, parseaddr
 from urllib.parse import urlsplit
@@ -23,14 +24,15 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, fast_select
-from boucle.foundation.core.languages import use_language
+from boucle.foundation.core.languages import use_language, use_resident_language
 from boucle.foundation.core.text import clean_email
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import engine, queries
 from boucle.foundation.messages.actions import outcome
-from boucle.foundation.messages.enums import ErrorType
+from boucle.foundation.messages.enums import RESIDENT_TEMPLATES, ErrorType
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import profiles
 
 logger = logging.getLogger(__name__)
@@ -155,7 +157,7 @@ def _render(email: OutgoingEmail, context: dict[str, object]) -> tuple[str, str]
 
 
 def build_email_message(email: OutgoingEmail, address: str, backend: BaseEmailBackend) -> EmailMultiAlternatives:
-    with use_language(email.language):
+    with _use_language_of(email):
         unsubscribe_path = queries.build_unsubscribe_path(email)
         subject, body = _render(email, _build_template_context(email, unsubscribe_path))
         page = render_to_string("messages/mail/base.html", {"subject": subject, "body": engine.render_html(body)})
@@ -167,6 +169,14 @@ def build_email_message(email: OutgoingEmail, address: str, backend: BaseEmailBa
         mail.reply_to = [clean_email(email.reply_to.email)]
     mail.attach_alternative(page, "text/html")
     return mail
+
+
+def _use_language_of(email: OutgoingEmail) -> AbstractContextManager[None]:
+    """Write in the reader's language if the template exists in it, and with the words of the territory's country."""
+    territory_id = email.context.get("territory_id")
+    territory = Territory.objects.filter(pk=territory_id).first() if territory_id else None
+    use = use_resident_language if email.template in RESIDENT_TEMPLATES else use_language
+    return use(email.language, territory.national if territory else None)
 
 
 def _sign_as_territory(mail: EmailMultiAlternatives, territory_id: int | None) -> None:

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting
-from boucle.foundation.core.languages import site_language
+from boucle.foundation.core.languages import use_resident_language
 from boucle.foundation.messages.actions.enqueue import enqueue_email
 from boucle.foundation.messages.actions.notifier import Addressee, notify
 from boucle.foundation.messages.enums import Template
@@ -26,17 +26,18 @@ ANSWER_EVERY, EMERGENCY_ANSWER_EVERY = timedelta(hours=12), timedelta(hours=1)
 
 
 def answer_sms(
-    *, message: IncomingSms, territory: Territory, is_emergency: bool, instruction: str = ""
+    *, message: IncomingSms, territory: Territory, is_emergency: bool, instruction: str = "", language: str = ""
 ) -> tuple[str, OutgoingSms] | None:
     """Tell a resident that their SMS arrived. Return the answer and its SMS, or None if they had one lately.
 
+    It is in the commune's language unless theirs is known.
     Short codes and named senders are machines, and get no answer.
     """
     prefix = f"{ANSWER_BATCH}emergency:" if is_emergency else ANSWER_BATCH
     since = clock.now() - (EMERGENCY_ANSWER_EVERY if is_emergency else ANSWER_EVERY)
     if OutgoingSms.objects.filter(number=message.number, batch__startswith=prefix, created_at__gt=since).exists():
         return None
-    with site_language():
+    with use_resident_language(language or territory.own_language, territory.national):
         call = str(territory.national.emergency.in_sms)
         template = (
             _("Automatic message. If a life is in danger, %(call)s now. Where are you? Reply with the address.")

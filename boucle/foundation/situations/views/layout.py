@@ -64,7 +64,12 @@ def set_page_context(
     page_request.situation = situation
     page_request.locality = about = locality or place
     if about is not None:
-        languages.update_page(request, country=about.national, commune_language=about.own_language)
+        set_page_language(request, about)
+
+
+def set_page_language(request: HttpRequest, place: Territory) -> None:
+    """Use the words of this place's country, and its language unless the visitor has chosen. For files too."""
+    languages.update_page(request, country=place.national, commune_language=place.own_language)
 
 
 def set_page_territory(request: HttpRequest, place: Territory) -> None:

@@ -21,7 +21,10 @@ from boucle.foundation.territories import queries as territories_queries
 
 logger = logging.getLogger(__name__)
 # The whole message must match: "Stop, l'eau monte" is a call for help.
-STOP = re.compile(r"(stop|arret|arreter|desinscription|desabonner|unsubscribe)( (sms|alertes?|svp|merci|au|\d{4,5}))*")
+STOP = re.compile(
+    r"(stopp?|arret|arreter|desinscription|desabonner|unsubscribe|afmelden|uitschrijven|abmelden)"
+    r"( (sms|alertes?|svp|merci|please|aub|bitte|au|\d{4,5}))*"
+)
 START = re.compile(r"start|unstop|reprise")
 MAX_TEXT_LENGTH = 4000
 MAX_CONCURRENT = 4  # other webhook calls that may have saved a message meanwhile

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.territories.addresses import geocoder, parts, reader
 from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.models import Territory
@@ -26,7 +27,7 @@ class SuggestingField(forms.BoundField):
         slug = form.address_territory.slug
         attrs["data-streets"] = reverse("territories:street_names", args=[slug])
         if isinstance(self.field, AddressField) and form.checks_address_live:
-            attrs["data-check"] = f"{reverse('territories:address')}?dans={slug}"
+            attrs["data-check"] = reverse("territories:address", query={"dans": slug, "language": get_language_code()})
         return attrs
 
     @property

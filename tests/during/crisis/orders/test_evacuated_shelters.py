@@ -96,7 +96,7 @@ def test_a_published_alert_stops_sending_people_there(crew):
     assert len(outdated.list_open_questions(alert)) == 1 and named_shelters.list_unavailable(alert) == [shelter]
     assert not Shelter.objects.last().fiche.is_public
     with translation.override("en"):
-        assert "NE REJOIGNEZ PAS" in read_alert()
+        assert "DO NOT GO TO Gymnase Nord" in read_alert()
     maps_actions.end_zone(zone=zone, user=crew.mayor)
     assert read_alert() == "Allez au gymnase nord" and Shelter.objects.last().fiche.is_public
 

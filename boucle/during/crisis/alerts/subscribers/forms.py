@@ -53,7 +53,9 @@ class SubscriberForm(PlaceForm):
         if "@" in value or not value:
             return str(EmailField(required=False).clean(value)).lower()
         if not (number := phones.to_e164(value, self.region)):
-            raise forms.ValidationError(_("Enter a complete phone number, or an email address."))
+            raise forms.ValidationError(
+                _("Enter an email address, or a complete phone number. A foreign one starts with +.")
+            )
         self.channel = AlertChannel.SMS if phones.is_mobile(number) else AlertChannel.CALL
         return number
 
@@ -96,12 +98,16 @@ class SignUpForm(SubscriberForm):
             )
         if value and self.channel == AlertChannel.EMAIL and not self.has_email:
             raise forms.ValidationError(_("This site cannot send email yet. Ask the town hall to sign you up."))
-        prefixes = (*CODE_PREFIXES, phones.get_calling_code(self.region))
-        if self.channel == AlertChannel.SMS and not (self.has_sms and value.startswith(prefixes)):
+        if self.channel == AlertChannel.SMS and not (self.has_sms and self.may_get_code(value)):
             raise forms.ValidationError(
                 _("We cannot send a code to this number. Use your email address, or ask the town hall.")
             )
         return value
+
+    def may_get_code(self, number: str) -> bool:
+        """The Channel Islands and the Isle of Man share +44, and their costly networks attract fraud."""
+        prefixes = (*CODE_PREFIXES, phones.get_calling_code(self.region))
+        return number.startswith(prefixes) or phones.find_region(number) == "GB"
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()

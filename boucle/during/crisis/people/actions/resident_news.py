@@ -19,7 +19,7 @@ from boucle.during.crisis.signals import classifier, routing
 from boucle.during.crisis.signals.reporting.actions import submit_observation
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
-from boucle.foundation.core.languages import site_gettext, site_language
+from boucle.foundation.core.languages import get_language_code, site_gettext, site_language
 from boucle.foundation.guard.rules import Visitor
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.live import actions as live_actions
@@ -133,7 +133,8 @@ def _build_content(answers: Answers) -> dict[str, object]:
     words = answers.write_message()
     lat, lon = answers.location.position or (None, None)
     title = text.clean_line(words)[:MAX_TITLE_LENGTH]
-    return {"title": title, "text": words, "address": answers.location.words, "lat": lat, "lon": lon}
+    place = {"address": answers.location.words, "lat": lat, "lon": lon}
+    return {"title": title, "text": words, "language": get_language_code(), **place}
 
 
 def _build_row(answers: Answers, route: routing.Route, origin: CaseOrigin, reference: object) -> Case:

@@ -26,7 +26,7 @@ from boucle.foundation.core.fields import (
     textarea,
 )
 from boucle.foundation.core.form_keys import FormKeyField
-from boucle.foundation.core.languages import get_language_code
+from boucle.foundation.core.languages import get_language_code, site_language
 from boucle.foundation.danger import detector
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.models import Contact
@@ -132,8 +132,9 @@ class NewsForm(HelpPlaceForm, NeedDetailsForm):
         has_lead = any(map(data.get, ("address", "name", "phone", "email", "text", "photo", "case")))
         return has_lead or bool(self.location.pin) or data.get("what") == What.DANGER
 
+    @site_language()
     def _drop_errors(self, only: tuple[str, ...] = ()) -> list[str]:
-        """Clear the errors of fields, and return what was typed in them."""
+        """Clear the errors of fields, and return what was typed in them, for staff to read."""
         remarks = []
         for name in [each for each in only or self.errors if each in self.errors and each != NON_FIELD_ERRORS]:
             del self.errors[name]

@@ -19,6 +19,7 @@ from boucle.during.crisis.signals.locks import lock_signal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -260,7 +261,7 @@ def _refresh_signals(signals: list[Signal], *, former_text: str = "") -> None:
         source_counts.mark_duplicates(signal.messages.all())
         originals = list(signal.messages.filter(copies=None).order_by("id").defer("photo")[:MAX_INDEXED_MESSAGES])
         if not originals:
-            signal.title = _("Withdrawn by the reporter")
+            signal.title = site_gettext("Withdrawn by the reporter")
             signal.place = ""
             signal.lat = None
             signal.lon = None

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Recipient
 from boucle.during.cases.engine import EMERGENCIES
-from boucle.during.cases.engine.sms_answers import read_sms_answer
+from boucle.during.cases.engine.sms_answers import read_sms_answer, read_sms_language
 from boucle.during.cases.enums import CaseOrigin, CaseStatus
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, rules
@@ -25,7 +25,7 @@ from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.during.mutual_aid.register import sms as register_sms
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, languages
 from boucle.foundation.core import text as core_text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.danger import detector
@@ -99,7 +99,10 @@ def submit_for_review(*, sms: IncomingSms, territory: Territory) -> Need:
         follow=None,
         needs_review=True,
     )
-    messages_actions.answer_sms(message=sms, territory=territory, is_emergency=detector.may_be_in_danger(text))
+    is_emergency = detector.may_be_in_danger(text)
+    messages_actions.answer_sms(
+        message=sms, territory=territory, is_emergency=is_emergency, language=_find_language(sms)
+    )
     return proposed.contribution.need
 
 
@@ -117,6 +120,7 @@ def acknowledge(*, sms: IncomingSms, message: Message, territory: Territory, ins
         territory=territory,
         is_emergency=message.is_urgent,
         instruction="" if is_call_for_help else instruction,
+        language=_find_language(sms),
     )
     if answer:
         Reply.objects.create(message=message, text=answer[0], sms=answer[1], at=clock.now())
@@ -148,6 +152,14 @@ def reply_to_sender(*, message: Message, user: User, text: str, key: UUID) -> No
     Reply.objects.get_or_create(
         sms=notified.sms[0], defaults={"message": message, "text": text, "by": user, "at": clock.now()}
     )
+
+
+def _find_language(sms: IncomingSms) -> str:
+    """Return the language of the sender's one word, or else the one that they chose for alerts, or ""."""
+    subscribers = AlertSubscriber.objects.filter(destination=sms.number).exclude(confirmed_at=None)
+    chosen = subscribers.values_list("language", flat=True).last()
+    is_foreign = chosen is not None and chosen not in languages.NAMES
+    return read_sms_language(sms.text) or ("en" if is_foreign else chosen or "")
 
 
 def _get_text(sms: IncomingSms) -> str:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy
 from boucle.foundation.core import text as core_text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import ImageField, TextField
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.danger import detector
 from boucle.foundation.danger.forms import DangerForm
 from boucle.foundation.guard.forms import copy_with_value
@@ -80,6 +81,7 @@ class CorrectReportForm(AddressChoiceForm, PlaceForm, DangerForm, VersionedForm)
     def _get_input(self, name: str) -> str:
         return core_text.clean(str(self.data.get(name) or ""))
 
+    @site_language()
     def _accept_despite_errors(self) -> None:
         """Accept the report, and append the invalid input to its text for staff to read."""
         cleaned = self.cleaned_data

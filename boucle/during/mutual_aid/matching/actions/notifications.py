@@ -19,7 +19,7 @@ from boucle.during.mutual_aid.models.notifications import MAX_UNANSWERED_CALLBAC
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.core.languages import use_language
+from boucle.foundation.core.languages import use_language, use_resident_language
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions as messages_actions
@@ -268,7 +268,8 @@ def _send(recipient: Contribution, event: str, key: str, text: str, path: str = 
     phone = find_help_phone(recipient.territory)
     context = {"event": event, "is_helper": recipient.kind == "offer", "phone": phone}
     context |= messages_actions.build_contribution_context(recipient)
-    with use_language(recipient.language):
+    use = use_resident_language if event == "received" and recipient.kind == "need" else use_language
+    with use(recipient.language):
         return messages_actions.notify(
             to=[to],
             key=key,

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db.models import Q
 
-from boucle.during.cases.engine.sms_answers import read_sms_answer
+from boucle.during.cases.engine.sms_answers import COURTESIES, read_sms_answer
 from boucle.during.cases.enums import CaseStatus
 from boucle.during.mutual_aid.actions import flag_need_as_urgent, lock_need, save_need_fields
 from boucle.during.mutual_aid.enums import Event, MatchStatus
@@ -22,7 +22,10 @@ from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.sms.models import IncomingSms
 
-ANSWERS = {"oui": True, "yes": True, "ok": True, "d accord": True, "non": False, "no": False}
+ANSWERS = {
+    **dict.fromkeys(("oui", "yes", "ja", "ok", "d accord"), True),
+    **dict.fromkeys(("non", "no", "nee", "neen", "nein"), False),
+}
 
 
 def attach_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
@@ -61,7 +64,7 @@ def _answer_proposal(message: IncomingSms, contacts: list[Contact]) -> bool:
 
     The sender must have exactly one open proposal, and our last SMS to them must have been about that proposal.
     """
-    answer = ANSWERS.get(" ".join(word for word in text.tokenize(message.text) if word != "merci"))
+    answer = ANSWERS.get(" ".join(word for word in text.tokenize(message.text) if word not in COURTESIES))
     last = messages_actions.find_last_sms(message.number)
     if answer is None or last is None:
         return False

@@ -83,7 +83,7 @@ def test_one_number_gets_few_codes_and_unconfirmed_details_are_purged(crew, gate
     [
         ("04 65 71 00 01", "téléphone fixe"),
         ("voir ma fille", "complet"),
-        ("+44 7400 000001", "ce numéro"),
+        ("+44 7624 000001", "ce numéro"),
         ("a@b", "courriel"),
     ],
 )

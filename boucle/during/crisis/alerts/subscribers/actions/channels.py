@@ -12,7 +12,7 @@ from boucle.during.crisis.alerts.subscribers import deliveries, queries
 from boucle.during.crisis.alerts.subscribers.recipients import Callees, Recipient
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.models import AlertCall, AlertPush, AlertSubscriber, PublicAlert
-from boucle.foundation.core import clock, formatting
+from boucle.foundation.core import clock, formatting, languages
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 
@@ -62,7 +62,7 @@ def build_email(
         template=Template.ALERT,
         dedupe=f"{deliveries.get_batch(alert.pk)}:{digest}",
         contact_id=recipient.contact_id,
-        language=language if language in dict(settings.LANGUAGES) else settings.LANGUAGE_CODE,
+        language=language if language in languages.NAMES else settings.LANGUAGE_CODE,
         context={**context, "territory_id": alert.room.situation.territory_id},
         once={"leave_path": queries.build_manage_path(recipient.id)},
         is_bulk=True,

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import Any
 
 from django.utils.translation import gettext as _
@@ -103,15 +104,11 @@ def _foresee_outcome(wanted: Sequence[subscriptions.Details], findings: Findings
 def _select_rows_to_enrol(
     parsed: parser.ParsedRegister, territory: Territory
 ) -> tuple[Findings, list[tuple[parser.ListedPerson, rows.Row]]]:
-    consent_columns = _list_consent_columns(parsed)
+    parse = partial(rows.parse_row, consent_columns=_list_consent_columns(parsed), language=territory.languages[0])
     findings = Findings(warnings=list(parsed.warnings))
     accepted = []
     listed, former = (
-        [
-            (person, rows.parse_row(person, territory.country, consent_columns, territory.languages[0]))
-            for person in people
-        ]
-        for people in (parsed.people, parsed.skipped)
+        [(person, parse(person, territory.country)) for person in people] for people in (parsed.people, parsed.skipped)
     )
     for person, row in former:
         _report_excluded(findings, person, row, territory)
