@@ -19,6 +19,8 @@ from django.conf import settings
 from django.db import transaction
 from django.utils import translation
 
+from boucle.foundation.server.queries import stored_settings
+
 Made = TypeVar("Made")
 MAKER = "makes_scene"
 
@@ -64,8 +66,11 @@ def sort_by_scene(tests: list[pytest.Item]) -> list[pytest.Item]:
 
 
 def build_scene(make: Callable[..., Any], made: dict[str, Any]) -> Any:
-    with translation.override(settings.LANGUAGE_CODE):
-        return make(**{other: made[other] for other in inspect.signature(make).parameters})
+    try:
+        with translation.override(settings.LANGUAGE_CODE):
+            return make(**{other: made[other] for other in inspect.signature(make).parameters})
+    finally:
+        stored_settings.apply({})  # opening a Belgian commune sets the country and time zone of the whole process
 
 
 class Layer(NamedTuple):

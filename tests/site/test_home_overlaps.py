@@ -6,6 +6,7 @@ from django.urls import reverse
 
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.alerts.actions import publication
+from boucle.foundation.core import countries
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import Nature
@@ -76,9 +77,9 @@ def test_pages_outside_a_territory_show_the_numbers_of_the_open_ones(basin: Terr
     places.opened(find("bron"))
     Territory.objects.update(country="BE")
     for url in ("/", "/account/login/", "/no-such-page/"):
-        assert client.get(url).context["emergency"] == "be"
+        assert client.get(url).context["emergency"] == countries.BELGIUM.emergency
     Territory.objects.filter(slug="bron").update(country="FR")
-    assert client.get("/account/login/").context["emergency"] == ""
+    assert client.get("/account/login/").context["emergency"] == countries.ELSEWHERE.emergency
 
 
 def test_an_alert_hides_the_standing_instructions_until_they_are_reviewed(basin: Territory, client: Client) -> None:

@@ -15,7 +15,8 @@ KEEP_THE_PAST = {
     "it lists what changed": "plans:entries_history",
 }
 # Staff may tick "go upstairs" there, among the translated phrases, for a message that they then approve.
-OFFER_STANDARD_PHRASES = ("crisis:change_order", "crisis:give_order", "crisis:write_alert")
+# The first route only says what taking shelter can mean.
+OFFER_STANDARD_PHRASES = ("crisis:inform", "crisis:change_order", "crisis:give_order", "crisis:write_alert")
 
 
 def read_everything(town):

@@ -85,6 +85,7 @@ def test_a_role_with_only_standing_duties_is_called_out_and_reads_them_without_a
     assert recipient.roles == ["Maire", "Soutien à la population"]
     card = read_main(Client().get(call_out.build_answer_path(recipient))).get("region", "Mes rôles")
     assert [each.text for each in card.all("listitem") if each.text.endswith("Maire")] == [
+        "Décider s’il faut mettre à l’abri ou évacuer Maire",
         "Signer les arrêtés et les réquisitions nécessaires Maire",
         "Diriger les opérations jusqu’à la levée du dispositif Maire",
     ]

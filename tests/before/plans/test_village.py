@@ -211,7 +211,7 @@ def test_a_role_unknown_to_the_model_gets_every_service_and_site(pcs: Plan) -> N
 def test_a_belgian_mayor_first_calls_the_rescue_zone_and_does_not_begin_by_ending_the_crisis(pgui: Plan) -> None:
     first = read_pdf(get(pgui, "staff/role.pdf?role=Bourgmestre"))[0]
     assert "Zone de secours" in first and "Antipoisons" not in first
-    assert first.index("Pendant toute la crise") < first.index("levée du dispositif")
+    assert first.index("Pendant toute la crise") < first.index("Lever la phase")
 
 
 def test_the_belgian_chart_has_the_five_disciplines(pgui: Plan) -> None:

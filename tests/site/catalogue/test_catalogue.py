@@ -3,6 +3,7 @@
 import pytest
 from rdflib import DCAT, DCTERMS, RDF, Graph, URIRef
 
+from boucle.foundation.core import countries
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories import actions as territories_actions
 from boucle.site.catalogue import views as catalogue_views
@@ -70,4 +71,4 @@ def test_mixed_licences_are_not_declared_open(flood, client):
         url.rpartition("/")[2]: graph.value(each, DCTERMS.license)
         for each, url in graph.subject_objects(DCAT.downloadURL)
     }
-    assert (licences["initiatives.csv"], licences["shelters.csv"]) == (None, URIRef(dcat.LICENCE_URL))
+    assert (licences["initiatives.csv"], licences["shelters.csv"]) == (None, URIRef(countries.FRANCE.licence.url))

@@ -150,7 +150,7 @@ def after_the_crisis():
 
 
 def belgian_phase():
-    room = LogEntry.objects.exclude(phase="").get().room
+    room = LogEntry.objects.get(phase__gt="").room
     yield Walk(liege_basin.COORDINATOR.get_user(), [reverse("crisis:phase", args=[room.pk])])
 
 

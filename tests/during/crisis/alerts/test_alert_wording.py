@@ -66,7 +66,7 @@ def test_texts_stored_by_earlier_releases_are_still_recognised() -> None:
     ("translations", "headline"),
     [
         ([{**ENGLISH, "steps": ["Go upstairs."]}], ENGLISH["headline"]),
-        ([{**ENGLISH, "steps": []}], LOUD),  # a reader must not miss an instruction
+        ([{**ENGLISH, "steps": []}], ENGLISH["headline"]),
         ([], LOUD),
     ],
 )
@@ -84,6 +84,8 @@ def test_english_pages_show_a_complete_english_text_and_always_an_english_expiry
         page = client.get(url).text
         unfolded = re.sub(r"<details lang.*?</details>", "", page, flags=re.DOTALL)
         assert headline in unfolded and "Until " in unfolded and "Jusqu" not in unfolded, url
+    shown = client.get(reverse("crisis:public_alerts", args=[slug])).context["alerts"][0].first
+    assert len(shown.steps) == len(french.texts[0]["steps"]), "a reader must not miss an instruction"
 
 
 def test_staff_read_the_headline_in_their_language_unless_it_was_not_translated(crew: Crew) -> None:

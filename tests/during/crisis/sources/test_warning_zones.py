@@ -113,7 +113,7 @@ def test_a_communes_page_shows_the_warning_of_its_own_zone(
     server.pages["/cap"] = Reply((CASES / f"cap-{'belgium' if place.country == 'BE' else 'france'}.xml").read_bytes())
     sources.watch(place, server.address("/cap"), SourceType.ALERTS)
     poll()
-    page = client.get(f"/t/{place.slug}/alerts/").text
+    page = client.get(f"/t/{place.slug}/alerts/", headers={"Accept-Language": "fr"}).text
     assert (" rouge " in page, "Aucune alerte en cours à" in page, "par précaution" in page) == (
         is_red,
         not is_red,
