@@ -28,7 +28,7 @@ from tests.before.plans.call_out_helpers import DEPUTY, HOLDER, SECOND_PHONE, TH
 from tests.factories import accounts, contributions, open_items, plan_active, plan_entries, plans
 from tests.factories.lesson_pages import client_for
 from tests.foundation.sms.helpers import reply, send
-from tests.html_forms import submit
+from tests.html_forms import list_forms, submit
 
 pytestmark = pytest.mark.django_db
 PAST = "01/01/2020 - 02/01/2020"
@@ -377,3 +377,14 @@ def test_a_second_crisis_does_not_call_out_those_already_in_the_cell(gateway, sc
     second = plan_active.activation(first.scenario, nature=Nature.REAL, name="Fuite de gaz")
     assert work(gateway, minutes=6) == [HOLDER, SECOND_PHONE]
     assert all("inutile de répondre" in text for _number, text in gateway.sent) and list_to_call(second) == []
+
+
+def test_somebody_marked_as_unavailable_is_not_said_to_have_been_reached(scenario):
+    activation = activate(scenario)
+    recipient = activation.recipients.get(function="Logistique")
+    board = get_board(activation)
+    url = f"{reverse('plans:reached', args=[activation.pk])}?recipient={recipient.pk}"
+    [form] = [each for each in list_forms(board) if each.get_action().endswith(url)]
+    submit(board.client, form, "Marquer indisponible")
+    recipient.refresh_from_db()
+    assert (recipient.answer, recipient.reached_at, recipient.is_notified) == ("unavailable", None, False)

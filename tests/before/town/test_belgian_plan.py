@@ -1,15 +1,19 @@
 """A Walloon commune's plan: its five disciplines, its three sheets, its alert circuit and its approvals."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
 
 from boucle.before.plans.adoption.queries import list_record_gaps
 from boucle.before.plans.models import Card, Measure, Plan
+from boucle.before.town.models import Site
+from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from tests.before.plans.interview_helpers import get_verdicts
 from tests.before.plans.village_helpers import get, read_pdf
 from tests.before.town.conftest import ANSWERS
-from tests.factories import plan_active
+from tests.factories import plan_active, plan_law
 from tests.html_forms import list_forms, submit
 
 MEMBERS = {
@@ -64,7 +68,7 @@ def test_the_mayors_sheet_starts_with_the_phase_and_the_dir_pc_ops_has_no_task_i
 
 def test_the_legal_check_fails_without_a_member_and_the_psychosocial_coordinator_is_not_the_doctor(town):
     plan = adopt(town, **{name: value for name, value in MEMBERS.items() if not name.startswith("d2")})
-    assert get_verdicts(plan)["coordination-committee"] == "partial"
+    assert {get_verdicts(plan)[each] for each in ("coordination-committee", "contacts-strategic")} == {"partial"}
     assert "discipline 2" in list_gaps(plan) and "discipline 1" not in list_gaps(plan)
     assert "Personne n’est désigné" in " ".join(read_pdf(get(plan, "staff/plan.pdf")))
 
@@ -89,3 +93,20 @@ def test_the_printed_plan_has_its_annexes_and_asks_for_the_tranche_of_a_load_she
     printed = " ".join(read_pdf(get(Plan.objects.get(), "staff/plan.pdf")))
     wanted = ("Liste de diffusion", "Glossaire", "Tranche du plan de délestage", "Communiqué de presse")
     assert [each for each in wanted if each not in printed] == []
+
+
+def test_a_plan_without_a_fallback_location_says_so(town):
+    plan = adopt(town)
+    Site.objects.filter(variety="fallback").delete()
+    assert "Aucun lieu de repli" in list_gaps(plan)
+    assert "Non désigné" in " ".join(read_pdf(get(plan, "staff/plan.pdf")))
+
+
+def test_the_governor_must_approve_a_revised_plan_again(town):
+    plan = adopt(town)
+    url = reverse("plans:law", args=[plan.slug])
+    plan_law.fact(plan, "approved", clock.today())
+    assert "à refaire" not in town.client.get(url).text
+    with clock.freeze(clock.now() + timedelta(days=1)):
+        plan_law.fact(plan, "revised", clock.today())
+        assert "à refaire" in town.client.get(url).text

@@ -108,3 +108,16 @@ def test_a_link_expires_and_dies_with_a_correction_or_the_role(village) -> None:
     assert [visitor.get(link).status_code for link in (odile, ines, paul)] == [404, 404, 200]
     with later(31):
         assert visitor.get(paul).status_code == 404
+
+
+def test_a_check_of_all_that_was_due_is_recorded_even_if_nobody_started_one(village) -> None:
+    checks = village.plan.milestones.filter(type=MilestoneType.CONTACTS)
+    user = village.client.get(village.url("check")).wsgi_request.user
+    actions.confirm_holder(holder=village.holder("Inès Morel"), user=user)
+    assert not checks.exists()
+    with later(400):
+        for holder in queries.select_pending_holders(village.place):
+            actions.confirm_holder(holder=holder, user=user)
+        due = queries.select_pending_records(village.place, "directory")
+        actions.confirm_records(town=village.place, user=user, content="directory", ids=[each.pk for each in due])
+        assert checks.get().on == clock.today()

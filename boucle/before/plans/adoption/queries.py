@@ -16,7 +16,7 @@ from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.plans.law import coverage, seats
 from boucle.before.plans.law.engine import Verdict
 from boucle.before.plans.models import Message, Plan
-from boucle.before.plans.sections import state, tree
+from boucle.before.plans.sections import command_posts, state, tree
 from boucle.before.town.enums import MEETING_PLACES, Content, Discipline
 from boucle.before.town.exposure import census
 from boucle.before.town.exposure import queries as exposure_queries
@@ -55,6 +55,7 @@ def list_record_gaps(plan: Plan) -> list[Gap]:
         *_iter_risk_gaps(plan),
         *_iter_sector_gaps(town),
         *_iter_shelter_gaps(town),
+        *_iter_fallback_gaps(plan),
         *_iter_seat_gaps(plan),
         *_iter_review_gaps(plan),
     ]
@@ -91,6 +92,13 @@ def _iter_shelter_gaps(town: Territory) -> Iterator[Gap]:
     if names := ", ".join(locked.values_list("name", flat=True)):
         url = reverse("town:list", args=[town.slug, Content.REFUGES.value])
         yield Gap(_("Shelter without a keyholder’s phone"), names, url, "phone")
+
+
+def _iter_fallback_gaps(plan: Plan) -> Iterator[Gap]:
+    posts = command_posts.list_command_posts(plan.territory, plan)
+    if command_posts.lacks_fallback(posts):
+        url = reverse("town:list", args=[plan.territory.slug, Content.STAKES.value])
+        yield Gap(_("No fallback location"), ", ".join(each.name for each in posts), url, "map-pin")
 
 
 def _iter_seat_gaps(plan: Plan) -> Iterator[Gap]:

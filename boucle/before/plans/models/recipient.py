@@ -96,4 +96,5 @@ class Recipient(models.Model):
         if self.answer == CallOutAnswer.OFF_DUTY:
             return False
         has_sms = any(each.status in (Status.SENT, Status.DELIVERED) for each in self.sms.all())
-        return self.has_responded or has_sms or (self.email is not None and self.email.sent_at is not None)
+        has_email = self.email is not None and self.email.sent_at is not None
+        return self.reached_at is not None or self.is_available or has_sms or has_email

@@ -12,9 +12,10 @@ from boucle.before.plans.leaflet.queries import get_leaflet
 from boucle.before.plans.models import Card, Measure
 from boucle.before.plans.printing import calls, parts
 from boucle.before.plans.printing.content import PlanContent
+from boucle.before.plans.sections import command_posts
 from boucle.before.plans.sheets.blocks import iter_exposed_shelters
 from boucle.before.plans.zones import drawing
-from boucle.before.town.enums import Discipline
+from boucle.before.town.enums import Discipline, StakeType
 from boucle.before.town.exposure import queries as exposure_queries
 from boucle.commons.maps.queries.drawing import PlanMap
 from boucle.foundation.core.text import fold
@@ -31,6 +32,8 @@ def list_meeting_parts(whole_plan: PlanContent) -> Iterator[Part]:
     for post in whole_plan.command_posts:
         lines = [post.name_and_address, whole_plan.sheets.describe_exposure(post)]
         posts.append((capfirst(post.get_variety_display()), "\n".join(filter(None, lines))))
+    if command_posts.lacks_fallback(whole_plan.command_posts):
+        posts.append((capfirst(str(StakeType.FALLBACK.label)), _("None is designated")))
     boxes = [Boxes([posts])] if posts else []
     shelters = list(iter_exposed_shelters(whole_plan.sheets))
     if boxes or shelters:

@@ -25,6 +25,10 @@ def list_command_posts(town: Territory, plan: Plan | None) -> list[Site]:
     return [each for each in ordered if each.is_listed] or list(ordered)
 
 
+def lacks_fallback(places: Sequence[Site]) -> bool:
+    return {each.variety for each in places} == {StakeType.POST}
+
+
 def find_meeting_place(activation: Activation) -> str:
     """Return "" unless exactly one place is recorded: nobody is sent to a guess."""
     plan = activation.plan

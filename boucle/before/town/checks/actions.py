@@ -82,13 +82,15 @@ def confirm_holder(
     locking.lock_town(holder.town)
     holder = Holder.objects.select_related("contact", "town").get(pk=holder.pk)
     locking.check_version(queries.format_details(holder), seen)
+    is_checking = queries.is_checking(holder.town)
     is_corrected = details is not None and contacts.correct_contact(holder.contact, details, user)
     if is_corrected and user is None:
         Holder.objects.filter(pk=holder.pk).update(is_self_corrected=True)
     Holder.objects.filter(pk=holder.pk).update(checked_on=clock.today(), asked_on=None, has_left=False)
     for model in (Role, Reserve):
         verification.mark_verified(list(model.objects.filter(contact=holder.contact)), user)
-    _report_completion(holder.town)
+    if is_checking:
+        _report_completion(holder.town)
 
 
 @transaction.atomic
@@ -99,11 +101,13 @@ def replace_holder(
     locking.lock_town(holder.town)
     holder = Holder.objects.select_related("contact", "town").get(pk=holder.pk)
     locking.check_version(queries.format_details(holder), seen)
+    is_checking = queries.is_checking(holder.town)
     successors.hand_over_roles(holder=holder, user=user, successor=details)
     successors.end_access(scopes=ended_scopes, user=user)
     if successor := find_contact_by_name(holder.town, details.name, holder.contact_id):
         confirm_holder(holder=successor.holder, user=user)
-    _report_completion(holder.town)
+    if is_checking:
+        _report_completion(holder.town)
 
 
 @transaction.atomic
@@ -121,14 +125,15 @@ def confirm_records(*, town: Territory, user: User, content: str, ids: list[Any]
     accounts_rules.check_coordinate(user, town.pk)
     locking.lock_town(town)
     records = types.BY_CONTENT[content].objects.filter(town=town, pk__in=ids)
+    is_checking = queries.is_checking(town)
     verification.mark_verified(list(records), user)
-    if content == Content.DIRECTORY:
+    if is_checking and content == Content.DIRECTORY:
         _report_completion(town)
 
 
 def _report_completion(town: Territory) -> None:
     pending = queries.count_pending(town)
-    if queries.find_start(town) and not (pending[queries.PEOPLE] or pending[Content.DIRECTORY]):
+    if not (pending[queries.PEOPLE] or pending[Content.DIRECTORY]):
         events.contacts_confirmed.send(Territory, town=town)
 
 

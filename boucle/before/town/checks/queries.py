@@ -46,6 +46,12 @@ def select_pending_records(town: Territory, content: str) -> QuerySet[Any]:
     return records.filter(contact=None) if content in PERSONAL else records
 
 
+def is_checking(town: Territory) -> bool:
+    """Return whether a check is under way: one was started, or contacts are due without one."""
+    holders = select_pending_holders(town).filter(_match_pending(town))
+    return bool(find_start(town)) or holders.exists() or select_pending_records(town, Content.DIRECTORY).exists()
+
+
 def count_pending(town: Territory) -> dict[str, int]:
     records = {content.value: select_pending_records(town, content) for content in WALKED}
     return count_together({PEOPLE: select_pending_holders(town), **records})

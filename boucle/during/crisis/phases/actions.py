@@ -11,6 +11,8 @@ from boucle.during.crisis.enums import CoordinationPhase, EntryKind
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import LogEntry, Room
 from boucle.during.crisis.phases import queries
+from boucle.during.crisis.teams.actions import evidence
+from boucle.during.crisis.teams.engine import Act
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -36,7 +38,10 @@ def record_phase(*, room: Room, user: User, phase: str, reason: str, at: datetim
         phase=phase,
         is_follow_up=True,
     )
-    return entries.create_entry(room=room, draft=draft, user=user)
+    entry = entries.create_entry(room=room, draft=draft, user=user)
+    if phase != CoordinationPhase.LIFTED:
+        evidence.add_task_evidence(situation_id=room.pk, act=Act.PHASE, text=entry.text.removesuffix("."))
+    return entry
 
 
 @site_language()

@@ -12,6 +12,7 @@ class Act(Enum):
     ROAD = auto()
     CALLS = auto()
     REPORT = auto()
+    PHASE = auto()
 
 
 # A title must match both the verb and the object. The patterns apply to folded French or English text.
@@ -33,6 +34,7 @@ PATTERNS = {
         r"vulnerable|fragile|isole|age|registre|register|elderly",
     ),
     Act.REPORT: (r"point|rapport|compte.rendu|report|sitrep", r"situation|prefe|gouverneur|sitrep"),
+    Act.PHASE: (r"declencher|declare", r"phase"),
 }
 NAMED_STREET = re.compile(
     r"\b(?i:route|rue|pont|quai|chemin|avenue|boulevard)\s+(?:d[eu]s? |la |l['’]|d['’])*([A-ZÀ-Ý][\w-]+)"

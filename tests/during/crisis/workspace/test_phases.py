@@ -10,6 +10,8 @@ from boucle.during.crisis.phases.queries import describe_phase
 from boucle.during.crisis.reports.actions import drafts
 from boucle.during.crisis.reports.exports import pdf
 from boucle.foundation.core import clock
+from boucle.foundation.tasks.actions import TaskDraft, create_task
+from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 from tests.before.plans.village_helpers import read_pdf
 from tests.factories import contributions, rooms
@@ -84,3 +86,14 @@ def test_a_french_crisis_has_no_phase():
     client = client_for(crew.mayor)
     assert client.get(reverse("crisis:phase", args=[crew.room.pk])).status_code == 404
     assert "Déclencher ou lever" not in client.get(reverse("crisis:board", args=[crew.room.pk])).text
+
+
+def test_a_declared_phase_offers_to_tick_the_mayors_task(town):
+    titles = ("Déclencher la phase communale", "Informer la centrale 112 du déclenchement de la phase")
+    situation = town.room.situation
+    for title in titles:
+        create_task(
+            territory=situation.territory, draft=TaskDraft(title, role="Bourgmestre"), by=None, situation=situation
+        )
+    town.record("communal")
+    assert [each.title for each in Task.objects.exclude(evidence="")] == [titles[0]]

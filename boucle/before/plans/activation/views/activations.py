@@ -114,7 +114,8 @@ def mark_reached(request: MemberRequest, number: int) -> HttpResponseBase:
     activation = _get_activation_or_404(request, number)
     activation_rules.check_staff(activation, request.user)
     recipient = get_object_or_404(activation.recipients, pk=parse_int(request.GET.get("recipient"), 0))
-    activations.set_reached(recipient=recipient, user=request.user, is_reached="undo" not in request.POST)
+    if "unavailable" not in request.POST:  # staff may know that without reaching them
+        activations.set_reached(recipient=recipient, user=request.user, is_reached="undo" not in request.POST)
     if "unavailable" in request.POST or "available" in request.POST:
         call_out.record_answer(recipient=recipient, is_coming="available" in request.POST)
     return live_views.acknowledge() if live_views.is_background_write(request) else redirect("plans:board", number)
