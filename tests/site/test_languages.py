@@ -1,6 +1,7 @@
 """A commune's language, a visitor's, and the pages and messages that exist in only some."""
 
 import re
+import tomllib
 
 import polib
 import pytest
@@ -9,21 +10,30 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import translation
 
+from boucle.during.cases import engine
 from boucle.during.cases.engine.sms_answers import read_sms_answer
+from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts.subscribers.forms import SignUpForm
+from boucle.during.crisis.alerts.subscribers.queries import compute_code
 from boucle.during.crisis.instructions import responses
-from boucle.during.crisis.models import PublicAlert
+from boucle.during.crisis.models import AlertSubscriber, PublicAlert
+from boucle.during.crisis.orders.address_check import check_address
+from boucle.during.crisis.people.actions import comparisons
 from boucle.foundation.core import countries, languages, page_cache, stock_phrases
+from boucle.foundation.danger import detector
+from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.queries import build_default_name
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Incoming
 from boucle.foundation.sms.models import OptOut, OutgoingSms
 from boucle.foundation.territories import actions, data
+from boucle.foundation.territories.addresses.actions import load_addresses
+from boucle.foundation.territories.addresses.reader import read_address
 from boucle.foundation.territories.models import Territory
 from config import translations
 from tests import scenes
-from tests.factories import accounts, orders, situations
+from tests.factories import accounts, addresses, orders, situations
 from tests.html_forms import submit
 from tests.roles import read_main
 
@@ -131,7 +141,7 @@ def test_the_model_situations_and_themes_have_their_words_in_german():
 @pytest.mark.parametrize(
     ("status", "words"),
     [
-        ("left", ["Partis", "Vertrokken", "Weggefahren, danke", "left"]),
+        ("left", ["Partis", "Vertrokken", "Weggefahren, danke", "left", "Wir sind weg", "Nous sommes partis."]),
         ("help", ["AIDE", "hulp aub", "Hilfe bitte!", "help?"]),
         ("transport", ["Transport", "vervoer"]),
         ("warned", ["reçu", "Oké", "Verstanden", "received"]),
@@ -187,11 +197,12 @@ def test_the_static_copy_is_in_the_communes_language_with_its_countrys_numbers(e
     call_command("export", "site", "eupen", str(tmp_path))
     home = (tmp_path / "index.html").read_text(encoding="utf-8")
     assert '<html lang="de">' in home and "Gespeicherte Fassung" in home and "AGPL 3.0. </p>" in home
+    assert '<html lang="de">' in (tmp_path / "unavailable.html").read_text(encoding="utf-8")
     assert "tel:101" in (tmp_path / "saved-call" / "index.html").read_text(encoding="utf-8")
 
 
 def test_a_belgian_site_keeps_its_words_where_no_page_names_a_commune(eupen, settings):
-    actions.open_territory(territory=eupen)
+    stored_settings.refresh()
     assert settings.TIME_ZONE == "Europe/Brussels"
     with languages.site_language():
         assert translation.gettext("Tell the town hall") == "Prévenir la commune"
@@ -207,3 +218,64 @@ def test_a_partial_catalogue_holds_only_messages_in_use_with_their_placeholders(
         assert (entry.msgctxt or "", entry.msgid) in used
         text = entry.msgstr or entry.msgstr_plural[1]
         assert set(PLACEHOLDER.findall(text)) == set(PLACEHOLDER.findall(entry.msgid_plural or entry.msgid)), text
+
+
+@pytest.mark.parametrize("has_base", [False, True])
+def test_a_german_street_is_found_joined_apart_or_abbreviated(eupen, staff, room, tmp_path, has_base):
+    names = ("Haasstraße", "Malmedyer Straße", "Klosterstraße")
+    rows = [
+        f"0,0,50.6{n},6.03,{n},,12,63023,Eupen,,,4700,,,{n},{name},,,BE-WAL,current" for n, name in enumerate(names, 1)
+    ]
+    (tmp_path / "best.csv").write_text("\n".join([addresses.BEST_HEADER, *rows, ""]), encoding="utf-8")
+    if has_base:
+        load_addresses(paths=[tmp_path / "best.csv"])
+    orders.give_order(staff, room, streets="Haasstraße\nMalmedyer Str.")
+    homes = ("Haasstr. 12", "Haas Straße 12", "haasstrasse 12", "Malmedyer Straße 12", "Malmedyerstraße 12")
+    assert {check_address(eupen, each).verdict for each in homes} == {"leave"}
+    assert check_address(eupen, "Klosterstr. 12").verdict == ("none" if has_base else "unknown")
+    assert read_address("Haasstr. 12", eupen).is_same_home(read_address("Haasstraße 12", eupen))
+
+
+def test_a_dutch_mobile_without_its_country_code_is_not_taken_for_a_french_one(eupen, room, gateway):
+    visitor, url = Client(headers={"Accept-Language": "nl"}), reverse("crisis:sign_up", args=["eupen"])
+    assert "+31" in submit(visitor, url, url, destination="06 12345678").text
+    assert not OutgoingSms.objects.exists()
+    url = reverse("crisis:declare", args=["eupen"])
+    submit(visitor, url, url, what="danger", address="Haasstraße 12", phone="06 12345678")
+    assert Case.objects.get().phones == "+31612345678"
+
+
+def test_a_subscriber_who_gave_no_name_and_says_that_they_are_safe_is_counted_once(eupen, staff, room, gateway):
+    mobile = "+32470123456"
+    url = reverse("crisis:sign_up", args=["eupen"])
+    page = submit(Client(), url, url, destination=mobile, address="Haasstraße 12", follow=True)
+    submit(page.client, page, page.wsgi_request.path, code=compute_code(AlertSubscriber.objects.get()))
+    orders.give_order(staff, room, streets="Haasstraße")
+    url = reverse("crisis:declare", args=["eupen"])
+    submit(Client(), url, url, what="safe", address="Haasstr. 12", phone=mobile, name="Anna Keller")
+    comparisons.compare_next_batch()
+    assert Case.objects.filter(merged_into=None, phones=mobile).get().status in engine.SAFE
+
+
+@pytest.mark.parametrize("words", ["Wir sind in Sicherheit", "Wir sind weg!", "Wij zijn vertrokken"])
+def test_plain_good_news_raises_no_doubt_of_danger(words):
+    assert detector.grade_text(words) == detector.Grade.CALM
+
+
+def test_the_model_plans_risks_have_their_names_in_german():
+    path = translations.ROOT / "boucle/before/plans/data/model_plan/hazards.toml"
+    names = [each["name"] for each in tomllib.loads(path.read_text(encoding="utf-8")).values()]
+    with languages.use_resident_language("de"):
+        assert [each for each in names if stock_phrases.find_translation(each) is None] == []
+
+
+def test_a_page_that_lacks_the_visitors_language_says_so_in_it(eupen):
+    url = reverse("initiatives:list", args=["eupen"])
+    assert "nicht auf Deutsch" in Client().get(url, headers={"Accept-Language": "de"}).text
+    assert 'class="notice" lang=' not in Client().get(url, headers={"Accept-Language": "en"}).text
+
+
+def test_staff_preview_an_alert_as_its_readers_get_it(eupen, staff, room):
+    alert = orders.draft_order(staff, room, streets="Haasstraße", headline="Raus aus der Unterstadt")
+    preview = staff.get(reverse("crisis:alert", args=[room.pk, alert.pk])).text
+    assert preview.count('<span lang="de">Raus aus der Unterstadt</span>') == len(alert.texts) - 1

@@ -36,7 +36,7 @@ MODULES = """
     people/views/receipts.py subscribers/actions/subscriptions.py alerts/public_orders.py
     guard/forms.py territories/forms.py addresses/fields.py core/fields.py core/images.py contribution_pages.py
     reporting/forms.py reporting/progress.py reporting/views.py alerts/changes.py alerts/display.py alerts/banner.py
-    registry/navigation.py
+    registry/navigation.py templatetags/languages.py
 """
 FRENCH_WORDS = re.compile(r"(?i)\b(vous|votre|vos|les|pour|avec|dans|est|pas|et|aux?|une|sur|\w{3,}ez|janvier)\b")
 ENGLISH_WORDS = re.compile(r"(?i)\b(the|your?|and|with|this)\b")

@@ -54,6 +54,11 @@ def find_region(number: str) -> str:
     return phonenumbers.region_code_for_number(phonenumbers.parse(number)) or ""
 
 
+def may_be_dutch_mobile(text: str) -> bool:
+    """Without their calling codes, Dutch and French mobiles look alike."""
+    return bool(re.fullmatch(r"06\d{8}", _keep_digits(text)))
+
+
 def get_calling_code(region: str) -> str:
     return f"+{phonenumbers.country_code_for_region(region)}"
 

@@ -1,17 +1,24 @@
 """Flag messages that may mean a life is in danger. False alarms are preferred to misses: a person checks each flag."""
 
 import logging
+import re
 from collections.abc import Sequence
 from enum import Enum, auto
 from pathlib import Path
 
 from django.conf import settings
 
+from boucle.foundation.core.text import tokenize
 from boucle.foundation.danger.engine import builtin, lexicon, semantic
 
 logger = logging.getLogger(__name__)
 BORDERLINE_SCORE = -1.0
 PLAIN_SCORE = 2.0
+# Whole messages that plainly give good news. The detector knows too little Dutch and German to tell.
+GOOD_NEWS = re.compile(
+    r"(?:(?:wir sind|ich bin|alle sind) (?:alle )?(?:in sicherheit|weg|gegangen|weggefahren)"
+    r"|(?:wij zijn|we zijn|ik ben) (?:veilig|in veiligheid|vertrokken))(?: danke| bedankt)?"
+)
 
 
 class Grade(Enum):
@@ -42,7 +49,8 @@ def grade_text(text: str) -> Grade:
     score = builtin.score_text(text)
     if score > 0:
         return Grade.DANGER
-    return Grade.BORDERLINE if score > BORDERLINE_SCORE else Grade.CALM
+    is_borderline = score > BORDERLINE_SCORE and not GOOD_NEWS.fullmatch(" ".join(tokenize(text)))
+    return Grade.BORDERLINE if is_borderline else Grade.CALM
 
 
 def get_model_folder() -> Path:

@@ -10,5 +10,5 @@ class SituationsConfig(AppConfig):
         from boucle.foundation.situations import model_phrases
         from boucle.foundation.situations.enums import Hazard
 
-        stock_phrases.register([*model_phrases.THEMES, *model_phrases.NAMES, *Hazard.labels])
+        stock_phrases.register([*model_phrases.THEMES, *model_phrases.NAMES, *model_phrases.RISKS, *Hazard.labels])
         stock_phrases.register([*model_phrases.BANNERS, *model_phrases.INSTRUCTIONS])

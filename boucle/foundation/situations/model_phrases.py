@@ -26,6 +26,15 @@ NAMES = (
     pgettext_lazy("situation", "Storm, snow and deep cold"),
     pgettext_lazy("situation", "Exercise"),
 )
+# The names that the model plan gives to risks, where they differ from the hazard's.
+RISKS = (
+    pgettext_lazy("risk", "Snow and deep cold"),
+    pgettext_lazy("risk", "Power cut"),
+    pgettext_lazy("risk", "Drought"),
+    pgettext_lazy("risk", "Epidemic"),
+    pgettext_lazy("risk", "Transport of dangerous goods"),
+    pgettext_lazy("risk", "Other serious event"),
+)
 BANNERS = (
     _("The power is off in all or part of the commune."),
     _("Outings are limited: mutual aid goes on."),

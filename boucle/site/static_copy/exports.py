@@ -69,7 +69,7 @@ def export_alerts(territories: Sequence[Territory], root: Path) -> folder.Change
 def export_emergency_page(territories: Sequence[Territory], root: Path) -> folder.Changes:
     """Write only the page of numbers to call, which says nothing about orders."""
     name = UNAVAILABLE_PAGE.lstrip("/")
-    page = _SiteCopy(territories, is_partial=True).render("unavailable").encode()
+    page = _SiteCopy(territories, is_partial=True).render_unavailable()
     with folder.lock(root):
         return folder.update(root, [name], [(name, page)], bytes, is_partial=True)
 
@@ -82,7 +82,8 @@ class _SiteCopy:
         self.territory = territories[0]
         self.situation = situation
         self.is_partial = is_partial
-        self.saved_at = formats.date_format(timezone.localtime(clock.now()), "DATETIME_FORMAT")
+        with self._use_own_language():
+            self.saved_at = formats.date_format(timezone.localtime(clock.now()), "DATETIME_FORMAT")
         is_archive = situation is not None
         self.crawler = Crawler(territories, is_archive=is_archive, follows_pages=not (is_archive or is_partial))
         self.places = {each.slug: each for each in queries.list_places(territories)}
@@ -116,7 +117,7 @@ class _SiteCopy:
         self.crawler.crawl(engine.normalize_url(link, self.home, self.crawler.origin) for link in links)
 
     def write(self, root: Path) -> folder.Changes:
-        self.crawler.files[UNAVAILABLE_PAGE] = self.render("unavailable").encode()
+        self.crawler.files[UNAVAILABLE_PAGE] = self.render_unavailable()
         if not self.is_partial:
             # A script supplies the export date, so that unchanged pages need not be rewritten.
             script = f"document.getElementById('saved-at').textContent = {json.dumps(self.saved_at)};\n"
@@ -130,6 +131,13 @@ class _SiteCopy:
         shared = {"territory": self.territory, "archived": self.situation, "phone": self.phone}
         emergency = self.territory.national.emergency
         return render_to_string(f"site/saved/{template}.html", {**shared, "emergency": emergency, **context}).strip()
+
+    def render_unavailable(self) -> bytes:
+        with self._use_own_language():
+            return self.render("unavailable").encode()
+
+    def _use_own_language(self) -> AbstractContextManager[None]:
+        return use_resident_language(self.territory.own_language, self.territory.national)
 
     def _require_home(self) -> None:
         if self.home not in self.crawler.pages:

@@ -15,7 +15,8 @@ from boucle.foundation.offline import queries
 from boucle.foundation.tasks import actions as tasks_actions
 from tests.before.plans.entries_journey_helpers import sign_in
 from tests.during.crisis.log.offline_helpers import import_entries
-from tests.factories import rooms
+from tests.factories import orders, rooms
+from tests.factories.lesson_pages import client_for
 from tests.factories.rooms import Crew
 from tests.foundation.offline.journey_helpers import STORED, restore, wait_for, wait_for_banner, wait_until_saved
 from tests.outages import Proxy
@@ -201,3 +202,18 @@ def test_a_register_that_was_never_opened_works_offline_and_shows_its_queued_cha
     expect(phone.locator("form[data-pending]")).to_contain_text("Roux")
     restore(phone, proxy)
     wait_for(phone, lambda: {each.name for each in shelter.households.filter(left_at=None)} == {"Blanc", "Morvan"})
+
+
+def test_a_new_order_renews_the_saved_pages_and_an_address_check_offline_shows_it(phone, proxy, crew):
+    home = f"/t/{crew.room.situation.territory.slug}/"
+    phone.goto(home)
+    wait_until_saved(phone, home, f"{home}alerts/", "/offline/")
+    orders.give_order(client_for(crew.mayor), crew.room, streets="rue des Saules")
+    phone.goto(f"{home}alerts/")
+    has_order = "async path => (await (await caches.match(path)).text()).includes('Saules')"
+    wait_for(phone, lambda: phone.evaluate(has_order, home) and phone.evaluate(has_order, f"{home}alerts/"))
+    proxy.fault = "502"
+    phone.get_by_role("textbox", name="Mon adresse").fill("4 rue des Saules")
+    phone.keyboard.press("Enter")
+    expect(phone.locator(".saved-copy")).to_be_visible()
+    expect(phone.locator("main")).to_contain_text("Saules")

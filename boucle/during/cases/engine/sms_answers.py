@@ -13,6 +13,19 @@ WORDS = {
 }
 SMS_ANSWERS = {word: status for own in WORDS.values() for status, words in own.items() for word in words.split()}
 LANGUAGES = {word: code for code, own in WORDS.items() for words in own.values() for word in words.split()}
+# The same answers as a short sentence, with its language.
+DEPARTURES = {
+    "nous sommes partis": "fr",
+    "on est partis": "fr",
+    "wij zijn vertrokken": "nl",
+    "we zijn vertrokken": "nl",
+    "wir sind weg": "de",
+    "wir sind gegangen": "de",
+    "wir sind weggefahren": "de",
+    "we have left": "en",
+}
+SMS_ANSWERS |= dict.fromkeys(DEPARTURES, "left")
+LANGUAGES |= DEPARTURES
 COURTESIES = "svp stp merci please thanks bitte danke aub alstublieft alsjeblieft bedankt".split()
 
 

@@ -270,6 +270,14 @@ def _build_reader_text(alert: PublicAlert, language: str) -> AlertText:
     return replace(build_alert_text(alert, completed), kept=kept, kept_language=main["language"])
 
 
+def build_previews(alert: PublicAlert) -> list[AlertText]:
+    """Return what each language's readers get, with the count of the instructions that nobody translated."""
+    return [
+        replace(_build_reader_text(alert, each.language), untranslated_steps=each.untranslated_steps)
+        for each in build_alert_texts(alert)
+    ]
+
+
 def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
     return [build_alert_text(alert, text) for text in alert.texts]
 

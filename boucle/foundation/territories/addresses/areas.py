@@ -12,7 +12,7 @@ import shapely
 from django.db.models import Q, QuerySet
 
 from boucle.foundation.territories import queries
-from boucle.foundation.territories.addresses import coverage, stored
+from boucle.foundation.territories.addresses import coverage, stored, tokens
 from boucle.foundation.territories.addresses.values import Address, Point, Precision, Stretch
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
@@ -158,12 +158,13 @@ class Area:
         return False if address.commune and codes and address.commune not in codes else None
 
     def _is_in_streets(self, address: Address) -> Verdict:
-        verdict = combine(_holds(each, address) for each in self._named(address))
+        named = self._named(address)
+        verdict = combine(_holds(each, address) for each in named)
         # A street of the base can be confused only with a line that is not one.
         is_in_street = address.precision in (Precision.HOUSE, Precision.STREET)
         rivals = self._vague if is_in_street else self.stretches
         local = [each for each in rivals if _may_share_commune(each, address)]
-        others = [each for each in local if each.street_key != address.street_key]
+        others = [each for each in local if each not in named]
         if verdict is not False or not others:
             return verdict
         if not all(each.is_in_base for each in others):
@@ -181,7 +182,9 @@ class Area:
         return None if pin is None or _is_near(self.shape, pin, DOUBT_METRES) else False
 
     def _named(self, address: Address) -> list[Stretch]:
-        return self._by_key.get(address.street_key, [])
+        if address.is_in_base:
+            return self._by_key.get(address.street_key, [])
+        return self._by_loose_key.get(tokens.loosen_key(address.street_key), [])
 
     def _is_drawn_over(self, point: Point | None) -> bool:
         return point is not None and bool(shapely.contains_xy(self.outline, point[1], point[0]))
@@ -191,6 +194,13 @@ class Area:
         found: dict[str, list[Stretch]] = {}
         for each in self.stretches:
             found.setdefault(each.street_key, []).append(each)
+        return found
+
+    @cached_property
+    def _by_loose_key(self) -> dict[str, list[Stretch]]:
+        found: dict[str, list[Stretch]] = {}
+        for each in self.stretches:
+            found.setdefault(tokens.loosen_key(each.street_key), []).append(each)
         return found
 
     @cached_property

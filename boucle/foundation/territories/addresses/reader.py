@@ -149,6 +149,14 @@ class Reader:
 def _find_meaning(name: str, place: Territory) -> street_names.Meaning:
     if not name or not geocoder.has_addresses(place):
         return street_names.Meaning()
+    typed = _geocode_street(name, place)
+    if typed.is_exact:
+        return typed
+    respelt = (_geocode_street(each, place) for each in tokens.list_respellings(name))
+    return next((each for each in respelt if each.is_exact), typed)
+
+
+def _geocode_street(name: str, place: Territory) -> street_names.Meaning:
     return street_names.find_meaning(geocoder.geocode(name, inside=place, limit=MAX_MATCHES).addresses)
 
 

@@ -21,6 +21,7 @@ TITLES = frozenset(
     "abbe adjudant amiral capitaine colonel commandant docteur frere general lieutenant marechal monseigneur"
     " president professeur sergent saint".split()
 )
+COMPOUND_ENDING = re.compile(r"(?<=\w{3}) ?(?:straat|strasse)$")  # of a key, in which `str` has become `straat`
 STREET_TYPE_WEIGHT, TITLE_WEIGHT = 0.3, 0.4
 ARTICLES = frozenset("a au aux d de des du en et l la le les sur van het den der ter".split())
 ABBREVIATIONS = {
@@ -96,6 +97,19 @@ def tokenize_street(name: str) -> list[str]:
 def build_street_key(name: str) -> str:
     """Keys are stored, so a change to them, or to the words above, needs a migration that marks them `OUTDATED`."""
     return " ".join(drop_year(tokenize_street(name)))
+
+
+def loosen_key(key: str) -> str:
+    """Return the same for `Haasstraße`, `Haas Straße` and `Haasstr.`, whose keys differ."""
+    return COMPOUND_ENDING.sub("str", key)
+
+
+def list_respellings(name: str) -> list[str]:
+    """Return the other ways to write a Dutch or German street, whose type may be joined to its name or apart."""
+    key = build_street_key(name)
+    stem = COMPOUND_ENDING.sub("", key)
+    spellings = (stem + ending for ending in ("strasse", " strasse", "straat") if stem != key)
+    return [each for each in spellings if each != key]
 
 
 def drop_year(words: list[str]) -> list[str]:

@@ -8,6 +8,7 @@ from enum import StrEnum
 from typing import Any, NamedTuple
 
 from boucle.foundation.core import text
+from boucle.foundation.territories.addresses import tokens
 
 Point = tuple[float, float]  # latitude, longitude
 SAME_POINT_DEGREES = 0.00002  # the base rounds positions to the metre
@@ -110,7 +111,7 @@ class Address(NamedTuple):
 
     def is_same_place(self, other: "Address") -> bool:
         """Return whether both say the same, even if only one gives the flat. Neither needs a number."""
-        return self.key == other.key and not self.is_other_unit(other)
+        return _loosen(self) == _loosen(other) and not self.is_other_unit(other)
 
     def is_same_home(self, other: "Address") -> bool:
         return bool(self.house_key) and self.is_same_place(other)
@@ -236,6 +237,10 @@ class Stretch:
     def serialize(self) -> dict[str, Any]:
         stored = {name: value for name, value in asdict(self).items() if value or name != "remark"}
         return stored | {"communes": list(self.communes)}
+
+
+def _loosen(address: Address) -> str:
+    return address._replace(street_key=tokens.loosen_key(address.street_key)).key
 
 
 def load_stretch(stored: Mapping[str, Any]) -> Stretch:

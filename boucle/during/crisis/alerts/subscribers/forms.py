@@ -52,6 +52,8 @@ class SubscriberForm(PlaceForm):
         value: str = self.cleaned_data["destination"]
         if "@" in value or not value:
             return str(EmailField(required=False).clean(value)).lower()
+        if get_language_code() == "nl" and phones.may_be_dutch_mobile(value):
+            raise forms.ValidationError(_("Add the country code: +31 for the Netherlands, +33 for France."))
         if not (number := phones.to_e164(value, self.region)):
             raise forms.ValidationError(
                 _("Enter an email address, or a complete phone number. A foreign one starts with +.")

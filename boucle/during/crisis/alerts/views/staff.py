@@ -94,7 +94,7 @@ def alert_detail(request: HttpRequest, ctx: RoomContext, alert_id: int) -> HttpR
     context = {
         "alert": alert,
         "area": display.format_area(alert),
-        "versions": display.build_alert_texts(alert),
+        "versions": display.build_previews(alert),
         "is_in_force": queries.is_in_force(alert),
         "is_mine": alert.written_by_id == ctx.user.pk,
         "alerting": ctx.room.situation.territory.national.alerting,

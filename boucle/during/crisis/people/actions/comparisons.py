@@ -85,8 +85,8 @@ def find_sure(row: Case) -> Case | None:
 
 
 def has_every_detail(row: Case, listed: Case) -> bool:
-    """Good news is sure only with the phone, the name and the address."""
-    return bool(row.name and listed.name) and row.location.is_same_home(listed.location)
+    """Good news is sure only with the phone, the address, and the name if the list has one."""
+    return bool(row.name or not listed.name) and row.location.is_same_home(listed.location)
 
 
 def find_in_signal(row: Case, signal: Signal) -> Case | None:

@@ -26,7 +26,7 @@ from boucle.foundation.core.fields import (
     textarea,
 )
 from boucle.foundation.core.form_keys import FormKeyField
-from boucle.foundation.core.languages import get_language_code, site_language
+from boucle.foundation.core.languages import get_language_code, site_gettext, site_language
 from boucle.foundation.danger import detector
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.models import Contact
@@ -108,10 +108,23 @@ class NewsForm(HelpPlaceForm, NeedDetailsForm):
             self._check_errand()
         else:
             data["text"] = "\n".join(filter(None, [data.get("text"), *self._drop_errors()]))
+        self._read_dutch_mobile()
         data["text"] = self.add_unknown_commune(data.get("text", ""))
         if not self._says_anything():
             self.add_error("address", _("Give an address, a name or a number, or say what is happening."))
         return data
+
+    def _read_dutch_mobile(self) -> None:
+        """A call for help cannot wait for a country code. In France, its author may well have a French mobile."""
+        data = self.cleaned_data
+        if get_language_code() != "nl" or not phones.may_be_dutch_mobile(data.get("phone", "")):
+            return
+        dutch = phones.to_e164(data["phone"], "NL")
+        if self.phone_country == "BE":
+            data["phone"] = dutch or data["phone"]
+            return
+        remark = site_gettext("Written in Dutch: the number may be %(number)s.") % {"number": dutch}
+        data["text"] = "\n".join(filter(None, [data.get("text"), remark]))
 
     def _can_be_corrected(self) -> bool:
         """Only an errand waits for a correction."""

@@ -7,7 +7,8 @@
     const listed = [...document.querySelectorAll("meta[name^=offline]")].flatMap(meta => meta.content.split(" "));
     if (document.querySelector("meta[name=offline]")) listed.unshift(location.pathname);
     const user = document.querySelector("#outbox")?.dataset.user;
-    if (listed.length) active.postMessage({ user, refresh: listed.filter(Boolean) });
+    const alerts = document.querySelector("meta[name=alerts]")?.content;
+    if (listed.length) active.postMessage({ user, alerts, refresh: listed.filter(Boolean) });
     // Unregister the per-section workers of earlier releases, except those that hold a push subscription.
     for (const old of await navigator.serviceWorker.getRegistrations()) {
       if (old.scope !== `${location.origin}/` && !await old.pushManager?.getSubscription()) old.unregister();

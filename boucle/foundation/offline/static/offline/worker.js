@@ -13,6 +13,7 @@ const MAX_PAGES = 60; // per cache
 const PLAN = /^\/plans\/[-\w]+\//, PLAN_COPY = /^\/plans\/[-\w]+\/offline\/(copy|lasting)\/$/;
 const FILE_URLS = /(?:href|src|data-streets)="(\/static\/[^"]+\.(?:css|js|svg)|\/territories\/street-names\/[^"]+)"/g;
 const FILE = /^\/(static|territories\/street-names)\//, HASHED = /\.[0-9a-f]{12}\.\w+$/;
+const ADDRESS_CHECK = /^(\/t\/[-\w]+\/alerts\/)address\/$/;
 const GONE = [403, 404, 410];
 let saving = new AbortController(); // aborted and replaced at sign-out
 
@@ -31,7 +32,9 @@ self.addEventListener("notificationclick", event => {
 
 self.addEventListener("fetch", event => {
   const { request } = event, url = new URL(request.url);
-  if (request.method !== "GET" || url.origin !== location.origin) return;
+  if (url.origin !== location.origin) return;
+  if (request.method === "POST" && ADDRESS_CHECK.test(url.pathname)) event.respondWith(checkAddress(request, url));
+  if (request.method !== "GET") return;
   if (FILE.test(url.pathname)) event.respondWith(serveFile(request));
   // Downloads, whose paths have no final slash, are left to the browser.
   else if (url.pathname.endsWith("/") && (request.mode === "navigate" || url.pathname === CONFIG.fallback)) event.respondWith(servePage(event, url));
@@ -41,13 +44,13 @@ self.addEventListener("fetch", event => {
 // reply that says whether this succeeded. A `stop` message abandons the saves in progress, and gets a reply once none
 // can write any more.
 self.addEventListener("message", event => {
-  const { refresh, save, stop, user } = event.data, { signal } = saving;
+  const { refresh, save, stop, user, alerts } = event.data, { signal } = saving;
   if (stop) {
     saving.abort();
     saving = new AbortController();
     event.waitUntil(storing.catch(() => {}).then(() => event.ports[0].postMessage(true)));
   }
-  if (refresh) event.waitUntil(switchUser(user).then(() => refreshPages([...refresh, CONFIG.fallback], signal)).catch(() => {}));
+  if (refresh) event.waitUntil(switchUser(user).then(() => refreshPages([...refresh, CONFIG.fallback], signal, alerts)).catch(() => {}));
   if (save) event.waitUntil(Promise.all(save.map(path => download(path, signal, PLANS))).then(saved => saved.every(Boolean), () => false).then(ok => event.ports[0].postMessage(ok)));
 });
 
@@ -77,6 +80,14 @@ async function servePage(event, url) {
   if ([500, 503].includes(response?.status)) return response; // the site's own error page says more
   const list = await findUnexpired(CONFIG.fallback);
   return list ? addOutageBanner(list, isSlow) : await fetched || Response.error();
+}
+
+// Only the server can check an address. Without it, show the saved alerts, which list their streets.
+async function checkAddress(request, url) {
+  const response = await fetch(request).catch(() => null);
+  if (response && response.status < 500) return response;
+  const copy = await findUnexpired(ADDRESS_CHECK.exec(url.pathname)[1]) || await findUnexpired(CONFIG.fallback);
+  return copy ? addOutageBanner(copy) : response || Response.error();
 }
 
 // While the server is down, its proxy may redirect to a static copy. A redirect deletes the saved page, so first check
@@ -191,14 +202,17 @@ function getRefreshDelay(path) {
   return PLAN_COPY.test(path) ? REFRESH_PLAN_AFTER : REFRESH_AFTER;
 }
 
-// Download the pages one at a time, so that a weak connection stays usable.
-async function refreshPages(paths, signal) {
+// Download the pages one at a time, so that a weak connection stays usable. `alerts` identifies the alerts in force:
+// a page saved under others is downloaded again, however recent.
+async function refreshPages(paths, signal, alerts) {
   const queue = new Set(paths);
   for (const path of queue) {
     if (signal.aborted) return;
     const attempts = await caches.open(ATTEMPTS), last = await (await attempts.match(`/attempt${path}`))?.text();
-    const isRecent = Math.abs(Date.now() - last) < getRefreshDelay(path);
+    const isOutdated = alerts !== undefined && alerts !== await (await attempts.match(`/alerts${path}`))?.text();
+    const isRecent = !isOutdated && Math.abs(Date.now() - last) < getRefreshDelay(path);
     const html = isRecent ? "" : await download(path, signal, PRIVATE);
+    if (isOutdated) await attempts.put(`/alerts${path}`, new Response(alerts));
     if (!isRecent && !html) await attempts.put(`/attempt${path}`, new Response(Date.now()));
     for (const listed of /<meta name="offline" content="([^"]+)"/.exec(html)?.[1].split(" ") || []) queue.add(listed);
   }
