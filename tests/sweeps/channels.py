@@ -16,7 +16,7 @@ WORDS = {
     "return": "pouvez rentrer|Fin de (l.évacuation|la mise à l.abri|la pré-alerte)|est levé|Ende de[rs]|Einde van",
     "none": "Aucun ordre ne|keine Anordnung|geen bevel",
 }
-CONDITION = "Si vous habitez|Si votre rue figure|Wenn Sie hier wohnen|Woont u hier"
+CONDITION = "Si vous habitez|Si votre rue figure|[Gg]ilt für|[Gg]eldt voor"
 ORDERS = ("leave", "stay", "ready")
 
 
