@@ -20,6 +20,7 @@ urlpatterns = [
     path("", include("boucle.foundation.live.urls")),
     path("", include("boucle.foundation.offline.urls")),
     path("", include("boucle.foundation.sms.urls")),
+    path("", include("boucle.foundation.voice.urls")),
     path("", include("boucle.foundation.messages.urls")),
     path("tasks/", include("boucle.foundation.tasks.urls")),
     path("", include("boucle.commons.search.urls")),

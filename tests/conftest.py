@@ -369,6 +369,16 @@ def outage_checks(settings, db):
     Heartbeat.objects.update_or_create(name="worker", defaults={"at": clock.now()})
 
 
+@pytest.fixture
+def twilio(settings):
+    """A local Twilio that the site is configured for."""
+    from tests import telephones
+
+    with telephones.serve() as server:
+        settings.BOUCLE = settings.BOUCLE | server.settings
+        yield server
+
+
 @pytest.fixture(autouse=True)
 def discarded_stored_settings() -> Iterator[None]:
     from boucle.foundation.server.queries import stored_settings

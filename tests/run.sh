@@ -35,6 +35,7 @@ sh tests/browser.sh &
 sh tests/unpack.sh kannel kannel kannel-extras &
 sh tests/unpack.sh proxies caddy nginx systemd openssl &
 sh tests/unpack.sh pgbouncer pgbouncer &
+sh tests/unpack.sh voice baresip-core espeak-ng iproute2 &
 sh tests/gdal.sh &
 "$BIN/python" -m tests.postgresql true & # migrates during the downloads
 wait

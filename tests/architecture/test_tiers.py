@@ -13,6 +13,7 @@ ESSENTIAL = [
     "foundation/accounts/test_rules.py",
     "foundation/territories/addresses/test_*.py",
     "foundation/sms/test_*.py",
+    "foundation/voice/test_twilio.py",
     "during/crisis/alerts/subscribers/test_*.py",
     "during/crisis/open_items/test_item_table.py",
 ]

@@ -36,6 +36,7 @@ class Home:
     is_sheltered: bool = False
     has_words_to_read: bool = False
     report_url: str = ""
+    keys: str = ""
     story: list[str] = field(default_factory=list)
 
     @property
@@ -94,6 +95,19 @@ def _text(words, state=""):
     return Piece(give)
 
 
+def _press(key, state=""):
+    """The machine rang at the order, and the key comes whenever the story says."""
+
+    def give(home):
+        for _copy in range(1 + home.scene.repeats):
+            home.scene.calls[home.phone].press(key)
+        home.keys += key
+        if state:
+            home.hear(state)
+
+    return Piece(give, lambda home: "2" not in home.keys)
+
+
 def _write_on_page(status, state, note=""):
     def give(home):
         submit(home.scene.mayor, home.page, status=status, note=note)
@@ -147,6 +161,8 @@ PIECES = {
     "sms: left": _text("Partis", SAFE),
     "sms: a question": _text(QUESTION),
     "sms: about a neighbour": _text(NEIGHBOUR),
+    "voice: heard": _press("1"),
+    "voice: help": _press("2", RESCUE),
     "page: warned, with a calm note": _write_on_page("warned", TO_CONFIRM, CALM_NOTE),
     "page: left": _write_on_page("left", SAFE),
     "page: hospital": _write_on_page("hospital", CASUALTY),

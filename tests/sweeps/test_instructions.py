@@ -179,18 +179,20 @@ class Town:
 @pytest.mark.parametrize(
     "story", tiers.sample(STORIES, ["opposite orders", "one side", "an evacuation overtakes an order to stay in"])
 )
-def test_every_channel_gives_the_ledgers_answer(db, gateway, monkeypatch, story):
+def test_every_channel_gives_the_ledgers_answer(db, gateway, twilio, monkeypatch, story):
     town = Town(monkeypatch)
     before = dict.fromkeys(HOMES, "none")
     for step in STORIES[story].split(", "):
         town.play(step)
         messages = town.deliver()
+        spoken = {number: call.listen() for number, call in twilio.ring().items()}
         if not town.given:  # there is no public check yet
             continue
         for address in HOMES:
             true = expect(address, town.given, has_base=town.has_base)
             where = f"After “{step}”, {address} must hear “{true}”."
             check_messages(messages[address], true, has_changed=is_news(before[address], true), where=where)
+            check_call(spoken, address, true, has_changed=is_news(before[address], true), where=where)
             pages = town.read_pages(address)
             assert set(pages.values()) <= {true}, f"{where} {pages}"
             assert "public check" in pages or true in ("none", "return"), where
@@ -199,6 +201,13 @@ def test_every_channel_gives_the_ledgers_answer(db, gateway, monkeypatch, story)
             before[address] = true
         check_exceptions(town)
         assert not town.crew.room.entries.filter(text__contains="toujours publiée"), "An order in force is questioned."
+
+
+def check_call(spoken, address, true, *, has_changed, where):
+    """The landline is rung for each new order. The end of one is left to people if its household may not go home."""
+    said = spoken.get(f"+3346571010{list(HOMES).index(address)}")
+    assert said or not (has_changed and true not in ("none", "return")), where
+    assert not said or channels.read(said) == true, (where, said)
 
 
 def check_exceptions(town):

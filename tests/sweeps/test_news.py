@@ -71,7 +71,7 @@ def test_the_order_in_which_news_arrives_and_its_repeats_change_nothing():
 class Scene:
     """One street is evacuated. Each of its households has subscribed, and a team has its doors."""
 
-    def __init__(self):
+    def __init__(self, twilio):
         self.crew = rooms.crew()
         self.place = self.crew.room.situation.territory
         self.mayor = client_for(self.crew.mayor)
@@ -84,6 +84,9 @@ class Scene:
         self.shelter = self.crew.room.shelters.create(territory=self.place, name="Gymnase", opened_at=clock.now())
         orders.give_order(self.mayor, self.crew.room, streets=STREET)
         submit(self.mayor, self.url("door_streets"), name="Alpha", streets=STREET)
+        self.calls = twilio.ring()
+        for call in self.calls.values():
+            call.listen()
         self.now = self.ordered_at = clock.now()
 
     def url(self, route, *args):
@@ -104,7 +107,11 @@ class Scene:
     def _send_late_form(self, home):
         """Good news that was written before all the rest arrives last."""
         home.story.append("a late form")
-        state = home.state if any("sms: a" not in each for each in home.story[:-1]) else news.SAFE
+        state = (
+            home.state
+            if any(not each.startswith(("sms: a", "voice: heard")) for each in home.story[:-1])
+            else news.SAFE
+        )
         with clock.freeze(self.now), clock.backdate(self.ordered_at + timedelta(seconds=1)):
             PIECES["form: safe"].give(home)
         home.state = state
@@ -138,7 +145,7 @@ SCENES = list_scenes()
 
 
 @pytest.mark.parametrize("number", tiers.sample(range(len(SCENES)), range(4)))
-def test_each_sequence_of_news_gives_the_ledgers_state_and_head_count(db, gateway, number):
-    scene, rng = Scene(), random.Random(number)
+def test_each_sequence_of_news_gives_the_ledgers_state_and_head_count(db, gateway, twilio, number):
+    scene, rng = Scene(twilio), random.Random(number)
     for home, names in zip(scene.homes, SCENES[number], strict=True):
         scene.play(home, names, rng)

@@ -107,13 +107,16 @@ def _build_note_kind() -> "registry.Kind":
 def _register_activations() -> None:
     from boucle.before.plans.activation import board
     from boucle.before.plans.activation import rules as activation_rules
-    from boucle.before.plans.activation.actions import call_out
+    from boucle.before.plans.activation.actions import call_out, ringing
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.sms.events import reply_received
     from boucle.foundation.tasks import registry as tasks_registry
+    from boucle.foundation.voice.enums import Purpose
+    from boucle.foundation.voice.registry import CALLERS
 
     registry.register_periodic(registry.PeriodicTask("call-outs", 10, call_out.advance_call_outs))
     reply_received.connect(call_out.record_sms_reply)
+    CALLERS[Purpose.CALL_OUT] = ringing.CALLER
     registry.register_facts("plans", board.list_facts)
     tasks_registry.ROLE_CHECKS.append(activation_rules.can_act_for_role)
 

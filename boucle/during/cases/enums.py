@@ -84,6 +84,7 @@ class StatusSource(models.TextChoices):
     DOOR = "door", pgettext_lazy("status source", "visit on site")
     SHELTER = "shelter", pgettext_lazy("status source", "shelter register")
     SMS = "sms", pgettext_lazy("status source", "declared by SMS")
+    VOICE = "voice", pgettext_lazy("status source", "automatic call")
     SELF = "self", pgettext_lazy("status source", "declared")
     SIGNAL = "signal", pgettext_lazy("status source", "call or report")
     REQUEST = "request", pgettext_lazy("status source", "request for help")

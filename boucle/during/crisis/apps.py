@@ -53,6 +53,7 @@ class CrisisConfig(AppConfig):
         _register_source_tasks()
         _register_escalation_tasks()
         _register_alert_sending()
+        _register_callers()
 
 
 def _connect_tasks() -> None:
@@ -106,6 +107,17 @@ def _register_overview_updates() -> None:
 
     post_save.connect(actions.announce_need, sender=Need)
     post_save.connect(actions.announce_callee, sender=Callee)
+
+
+def _register_callers() -> None:
+    from boucle.during.crisis.open_items.actions import waking
+    from boucle.during.crisis.people.actions import automatic_calls
+    from boucle.foundation.voice.enums import Purpose
+    from boucle.foundation.voice.registry import CALLERS
+
+    CALLERS[Purpose.EMERGENCY] = waking.CALLER
+    CALLERS[Purpose.INSTRUCTION] = automatic_calls.INSTRUCTIONS
+    CALLERS[Purpose.WELFARE] = automatic_calls.WELFARE
 
 
 def _register_redaction() -> None:

@@ -4,7 +4,7 @@ from django.urls import path
 
 from boucle.during.crisis import views
 from boucle.during.crisis.alerts.subscribers import views as subscribers_views
-from boucle.during.crisis.alerts.views import notices, public, staff
+from boucle.during.crisis.alerts.views import media, notices, public, staff
 from boucle.during.crisis.enums import VerificationLevel
 from boucle.during.crisis.group import views as group_views
 from boucle.during.crisis.log import entry_views
@@ -21,6 +21,7 @@ from boucle.during.crisis.people.views import (
     people,
     picker,
     placing,
+    reach,
     regrouping,
     resident_news,
     staff_news,
@@ -178,6 +179,7 @@ patterns = [  # staff routes
     path("report/<str:token>/report.<str:form>", readers.download_reader_report, name="read_report_file"),
     # Orders
     path("room/<int:number>/map/order/", orders_views.give_order, name="give_order"),
+    path("room/<int:number>/map/<int:zone_id>/reach/", reach.show_reach, name="reach"),
     path("room/<int:number>/map/<int:zone_id>/change/", orders_views.change_order, name="change_order"),
     path("room/<int:number>/map/<int:zone_id>/end/", orders_views.end_order, name="end_order"),
     path("room/<int:number>/map/<int:zone_id>/evacuate/", orders_views.evacuate_now, name="evacuate_now"),
@@ -193,6 +195,9 @@ patterns = [  # staff routes
     path("room/<int:number>/alerts/<int:alert_id>/", staff.alert_detail, name="alert"),
     path("room/<int:number>/alerts/<int:alert_id>/change/", orders_views.edit_alert, name="change_alert"),
     path("room/<int:number>/alerts/<int:alert_id>/decide/", staff.decide_alert, name="decide_alert"),
+    path("room/<int:number>/alerts/<int:alert_id>/hear/", media.hear_alert, name="hear_alert"),
+    path("room/<int:number>/alerts/<int:alert_id>/call.wav", media.play_alert, name="alert_audio"),
+    path("room/<int:number>/alerts/<int:alert_id>/poster.pdf", media.print_alert, name="alert_poster"),
     path("room/<int:number>/alerts/<int:alert_id>/cap.xml", staff.download_alert, name="download_alert"),
     # Subscribers
     path("room/<int:number>/alerts/<int:alert_id>/calls/", calls.redirect_alert_calls, name="alert_calls"),

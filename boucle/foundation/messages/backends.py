@@ -1,4 +1,4 @@
-"""Email backends. The worker uses SMTP, views use the queue, and the demo uses its mailbox, also for SMS."""
+"""Email backends. The worker uses SMTP, views use the queue, and the demo uses its mailbox, also for SMS and calls."""
 
 import smtplib
 from collections.abc import Sequence
@@ -12,9 +12,12 @@ from django.core.mail.backends.base import BaseEmailBackend
 
 from boucle.foundation.messages import oauth, queries
 from boucle.foundation.messages.actions.enqueue import enqueue_prerendered
-from boucle.foundation.messages.actions.mailbox import save_sms_to_mailbox, save_to_mailbox
+from boucle.foundation.messages.actions.mailbox import save_call_to_mailbox, save_sms_to_mailbox, save_to_mailbox
 from boucle.foundation.sms.backends.base import Backend
 from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.voice.backends import base as voice_base
+from boucle.foundation.voice.enums import Outcome
+from boucle.foundation.voice.models import Call
 
 DJANGO_SMTP_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
 # RFC 5321 (4.5.3.2.6) asks for a timeout of minutes. Hanging up before the final "250 OK" causes a duplicate.
@@ -94,3 +97,22 @@ class SmsMailbox(Backend):
     def send(self, message: OutgoingSms) -> str:
         save_sms_to_mailbox(message)
         return ""
+
+
+class VoiceMailbox(voice_base.Backend):
+    """The demo's provider of calls. It saves each text in the demo mailbox, and nobody answers."""
+
+    calls_a_second = 20
+
+    def __init__(self, config: voice_base.Config) -> None:
+        super().__init__(config)
+        self.ended: list[voice_base.Event] = []
+
+    def place(self, call: Call) -> str:
+        save_call_to_mailbox(call)
+        self.ended.append(voice_base.Event(call.uid, outcome=Outcome.NO_ANSWER))
+        return ""
+
+    def read_events(self) -> list[voice_base.Event]:
+        ended, self.ended = self.ended, []
+        return ended

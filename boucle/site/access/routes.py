@@ -90,6 +90,7 @@ DECLARED = {
         "plans": "call_out erase_note follow restore_note revise_note withdraw_note",
         "recovery": "follow mark own_photo",
         "sms": "test_link webhook",
+        "voice": "webhook",
         "standby": "api laptop laptop_sms sign_in",
         "tasks": "entrusted",
         "town": "own_check",
@@ -150,7 +151,7 @@ DECLARED = {
         "crisis": (
             "add_party alert_calls call change_alert confirm_signal deny_signal door_streets field_staff"
             " import_entries import_messages inform offers party_correct party_place unplaced"
-            " party_same party_split party_team pass_on photo round"
+            " party_same party_split party_team pass_on photo round reach hear_alert alert_audio"
             " shelter_settings team_sheet write_alert write_report"
             " change_order end_order evacuate_now give_order escalated hosted_shelter_offers hosted_shelter_settings"
         ),
@@ -169,6 +170,7 @@ DECLARED = {
     Access.HEALTH: {
         "server": "state",
         "sms": "status",
+        "voice": "status",
         "standby": "overview",
     },
     Access.ADMINISTRATOR: {
@@ -191,7 +193,7 @@ ON_LAPTOP = {
         "next_call offers party party_claim party_correct party_link party_note party_outside party_place "
         "party_request party_same "
         "party_split party_team party_unlink pass_on people phase readers redact_line release_signal report_signal "
-        "resources restore_report retract_decision revise_report role round rule_out_danger send_report shelter "
+        "reach resources restore_report retract_decision revise_report role round rule_out_danger send_report shelter "
         "shelter_link shelter_offers shelter_settings shelters sign_report sign_up signals sort_signal start "
         "subscribers subscription sync_entries take_signal tasks team_sheet transfer unaccounted unsubscribe_reports "
         "withdraw_report write_alert write_notice write_order write_report zone"

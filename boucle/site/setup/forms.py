@@ -9,21 +9,25 @@ from email.utils import formataddr, parseaddr
 from typing import Any
 from urllib.parse import urlsplit
 
+import phonenumbers
 from django import forms
 from django.core.validators import RegexValidator
 from django.http.request import host_validation_re
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.foundation.core import django_internals
+from boucle.foundation.core import django_internals, phones
 from boucle.foundation.core.fields import EmailField, ImageField, LineField, TextField, textarea
+from boucle.foundation.core.languages import get_site_country
 from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.sms import backends
 from boucle.foundation.territories.basemap.photos import PROVIDERS
+from boucle.foundation.voice.backends import sip
 from boucle.site.registry.accessibility import AUDIT_PATTERN
 
 LOGO_PIXELS = 160  # small, so that a public page stays under 50 kB
 BREVO_SENDER = re.compile(r"[A-Za-z0-9]{0,11}|[0-9]{12,15}")
+VOICE_REQUIRED = {"twilio": ("voice_number", "voice_user", "voice_key"), "sip": ("voice_number", "voice_server")}
 VARIABLE = re.compile(r"BOUCLE_([A-Z_]+)")
 
 
@@ -286,6 +290,76 @@ class SmsForm(SettingsForm):
     def get_values(self) -> dict[str, str]:
         # A URL without a provider would select the generic gateway.
         return super().get_values() | ({} if self.cleaned_data["sms_backend"] else {"BOUCLE_SMS": ""})
+
+
+class VoiceForm(SettingsForm):
+    voice_backend = forms.ChoiceField(
+        label=gettext_lazy("Provider of calls"),
+        choices=[("", gettext_lazy("no automatic calls")), ("twilio", "Twilio"), ("sip", gettext_lazy("a SIP trunk"))],
+        required=False,
+    )
+    voice_number = _build_line_field(
+        gettext_lazy("Number shown"),
+        gettext_lazy("With its country code. Ask the operator for one that a machine may show."),
+    )
+    voice_user = _build_line_field(gettext_lazy("Account SID, or SIP user name"))
+    voice_key = SecretField(label=gettext_lazy("Auth token, or SIP password"))
+    voice_server = _build_line_field(gettext_lazy("SIP server"), "sip.example.org:5060")
+    voice_countries = _build_line_field(
+        gettext_lazy("Other countries to call"),
+        gettext_lazy("Such as NL DE, for campers. The commune’s own is always called."),
+    )
+    voice_lines = forms.IntegerField(
+        label=gettext_lazy("Calls at once"),
+        help_text=gettext_lazy("20 by default."),
+        min_value=1,
+        max_value=100,
+        required=False,
+    )
+    voice_daily_limit = forms.IntegerField(
+        label=gettext_lazy("Maximum number of calls a day"),
+        help_text=gettext_lazy("5,000 by default. The crisis team is called even above this limit."),
+        min_value=1,
+        required=False,
+    )
+
+    def clean_voice_number(self) -> str:
+        typed = self.cleaned_data["voice_number"]
+        number = phones.to_e164(typed, get_site_country().code)
+        if typed and not number:
+            raise forms.ValidationError(_("Enter a phone number, in digits."))
+        return number
+
+    def clean_voice_countries(self) -> str:
+        codes = self.cleaned_data["voice_countries"].upper().replace(",", " ").split()
+        if not phonenumbers.SUPPORTED_REGIONS.issuperset(codes):
+            raise forms.ValidationError(_("Write each country as two letters, such as NL DE GB."))
+        return " ".join(codes)
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if self.errors or self.fields["voice_backend"].disabled:
+            return data
+        values = self.get_values()
+        for name in VOICE_REQUIRED.get(data["voice_backend"], ()):
+            if not values[get_variable_name(name)]:
+                self.add_error(name, _("This field is required for this provider."))
+        if not self.errors and data["voice_backend"] == "sip":
+            self._check_trunk()
+        return data
+
+    def _check_trunk(self) -> None:
+        if not sip.SERVER.fullmatch(self.cleaned_data["voice_server"]):
+            self.add_error("voice_server", _("Write the server’s name, and its port if it is not 5060."))
+        for name in ("voice_user", "voice_key"):
+            if not sip.CREDENTIAL.fullmatch(self.cleaned_data[name]):
+                self.add_error(name, _("baresip accepts no space, semicolon, quotation mark, < or > here."))
+
+    def get_values(self) -> dict[str, str]:
+        """Twilio reads the server as the URL of its API, and must not be sent to a former trunk."""
+        values = super().get_values()
+        is_trunk_left = self.cleaned_data["voice_backend"] != "sip" and "://" not in values["BOUCLE_VOICE_SERVER"]
+        return values | ({"BOUCLE_VOICE_SERVER": ""} if is_trunk_left else {})
 
 
 class EcowattForm(SettingsForm):

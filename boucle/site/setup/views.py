@@ -46,6 +46,7 @@ from boucle.foundation.sms import backends
 from boucle.foundation.sms.actions import outcome, receive, rehearse
 from boucle.foundation.sms.backends.base import GatewayError
 from boucle.foundation.territories.models import Logo, Territory
+from boucle.foundation.voice import queries as voice_queries
 from boucle.site.setup import forms as setup_forms
 from boucle.site.setup import queries
 
@@ -217,6 +218,13 @@ def _connect_gateway(request: HttpRequest, form: setup_forms.SettingsForm) -> st
     return "sms:status"
 
 
+def _offer_test_call(request: HttpRequest, form: setup_forms.SettingsForm) -> str:
+    if not voice_queries.has_provider():
+        return _confirm_saved(request, form)
+    messages.success(request, _("The settings are saved. Now make a test call."))
+    return "voice:status"
+
+
 @dataclass(frozen=True)
 class Page:
     title: Any  # lazy
@@ -231,6 +239,7 @@ PAGES = {
     "legal": Page(gettext_lazy("Legal notice"), setup_forms.LegalForm),
     "email": Page(gettext_lazy("Email"), setup_forms.EmailForm, _test_email, gettext_lazy("Save and send me a test")),
     "sms": Page(gettext_lazy("SMS"), setup_forms.SmsForm, _connect_gateway),
+    "voice": Page(gettext_lazy("Automatic calls"), setup_forms.VoiceForm, _offer_test_call),
     "ecowatt": Page("Ecowatt", setup_forms.EcowattForm),
     "photos": Page(gettext_lazy("Aerial photos"), setup_forms.PhotosForm),
 }

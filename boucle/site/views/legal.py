@@ -48,5 +48,6 @@ def _get_third_parties() -> dict[str, str]:
         "photos": photos.get_host(),
         "mail": settings.EMAIL_HOST if is_mailed else "",
         "sms": str(settings.BOUCLE["SMS_BACKEND"]),
+        "voice": str(settings.BOUCLE["VOICE_BACKEND"]),
         "sign_in": str(apps[0]["name"]) if apps else "",
     }

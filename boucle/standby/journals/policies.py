@@ -120,6 +120,7 @@ POLICIES = {
     "sms.OutgoingSms": OUTBOX,
     "sms.IncomingSms": Policy(is_bookkeeping=True, is_in_progress=lambda row: row["next_at"] is not None),
     "sms.OptOut": SAME,
+    "voice.Call": BOOKKEEPING,
     "outgoing.OutgoingEmail": OUTBOX,
     "plans.Plan": Policy({"printed_at": _greatest}),
     "plans.Played": SAME,

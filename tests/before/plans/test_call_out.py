@@ -23,6 +23,7 @@ from boucle.foundation.sms import backends
 from boucle.foundation.sms.backends.base import Capabilities
 from boucle.foundation.sms.models import IncomingSms
 from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.voice.models import Call
 from tests import scenes
 from tests.before.plans.call_out_helpers import DEPUTY, HOLDER, SECOND_PHONE, THIRD, activate, create_scenario, work
 from tests.factories import accounts, contributions, open_items, plan_active, plan_entries, plans
@@ -388,3 +389,16 @@ def test_somebody_marked_as_unavailable_is_not_said_to_have_been_reached(scenari
     submit(board.client, form, "Marquer indisponible")
     recipient.refresh_from_db()
     assert (recipient.answer, recipient.reached_at, recipient.is_notified) == ("unavailable", None, False)
+
+
+@pytest.mark.essential
+def test_a_call_out_rings_until_a_key_answers_it_and_key_2_calls_the_deputy(gateway, twilio, scenario):
+    activation = activate(scenario)
+    assert "Si vous venez, tapez 1" in twilio.ring()[HOLDER].listen()  # voicemail
+    assert HOLDER not in twilio.ring()
+    with clock.freeze(clock.now() + timedelta(minutes=2)):
+        Call.objects.filter(ended_at=None).update(ended_at=clock.now())
+        twilio.ring()[HOLDER].listen("2")
+        assert "en suppléance" in twilio.ring()[DEPUTY].listen("1")
+    answers = activation.recipients.exclude(answer="").values_list("answer", flat=True)
+    assert sorted(answers) == ["coming", "unavailable"]

@@ -118,7 +118,7 @@ def test_an_exposed_post_and_shelter_are_marked_with_their_fallback_where_people
     draw_zone(village)
     activation = start(village, "flood")
     board = read_main(village.client.get(reverse("crisis:board", args=[activation.situation_id]))).text
-    call = call_out._format_call(activation.recipients.get(function="Maire"), None)
+    call = call_out.format_call(activation.recipients.get(function="Maire"), None)
     pack = read_paper(village, "staff/role.pdf?role=Maire").partition("Fiche réflexe")[0]
     assert all("Crue" in text and "École du Haut" in text for text in (board, call, pack))
     assert "Salle des fêtes En zone à risque : Crue Gymnase" in pack

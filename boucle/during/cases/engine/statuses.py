@@ -13,7 +13,7 @@ CASUALTIES = ("deceased", "hospital")
 UNCONFIRMED = ("to_warn", "warned")
 OUT = ("left", "arrived")
 SAFE = (*OUT, "well")
-SELF_DECLARED = ("self", "sms")
+SELF_DECLARED = ("self", "sms", "voice")
 SPOKEN = ("call", "door", "staff")
 RESETS = ("order", "round")
 # In folded remarks of the register, in French, Dutch and German.

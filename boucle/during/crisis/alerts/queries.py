@@ -292,6 +292,12 @@ def is_shown(alert: PublicAlert) -> bool:
     return is_in_force(alert) or is_lapsed(alert)
 
 
+def is_printable(alert: PublicAlert) -> bool:
+    """A poster stays up, so one that a later alert has replaced is not printed."""
+    is_latest_end = alert.type == CapMessageType.CANCEL and alert.sent_at is not None and not alert.has_expired
+    return is_shown(alert) or is_latest_end
+
+
 def find_reminder(alert: PublicAlert) -> LogEntry | None:
     return LogEntry.objects.filter(uid=build_reminder_uid(alert), settled_by=None).first()
 

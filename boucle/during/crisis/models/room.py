@@ -20,6 +20,7 @@ class Room(models.Model):
     join_key = models.CharField(max_length=64, blank=True, default="")
     field_phone = models.CharField(max_length=30, blank=True, default="")  # where field staff reach the crisis cell
     round_hours = models.PositiveSmallIntegerField(default=24)  # how long good news of a person counts
+    has_automatic_rounds = models.BooleanField(default=False, db_default=False)  # the machine makes welfare calls
     asks_news = models.BooleanField(default=False)  # staff have started a round for everybody
     opened_at = models.DateTimeField()
 

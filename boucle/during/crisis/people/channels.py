@@ -1,6 +1,7 @@
 """What the channels hold about a case."""
 
-from typing import Any
+from itertools import chain
+from typing import Any, NamedTuple
 
 from django.db.models import Q
 
@@ -9,8 +10,9 @@ from boucle.during.cases.enums import CaseKind, CaseStatus
 from boucle.during.cases.losses import Losses
 from boucle.during.cases.models import Case
 from boucle.during.cases.queries import match_group, select_history
-from boucle.during.crisis.alerts import translations
+from boucle.during.crisis.alerts import spoken, translations
 from boucle.during.crisis.alerts.display import AlertText, build_alert_text
+from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.engine.own_messages import OwnMessage
 from boucle.during.crisis.alerts.queries import find_order_alert, get_zone, says_to_stay
 from boucle.during.crisis.alerts.wording import Wording
@@ -31,7 +33,24 @@ from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.queries import match_granting
 
 
-def describe_calls(case: Case) -> dict[str, Any]:
+class Spoken(NamedTuple):
+    language: str
+    sentences: list[str]
+    needs_person: bool  # after a death or the loss of a home, or in a shelter that they may not leave
+
+
+def describe_spoken(case: Case) -> Spoken:
+    """Return what a caller's script says, in the household's language alone, and with the shelters of its SMS."""
+    script = describe_calls(case, names_shelters=True)
+    language = script["own_language"]
+    if script.get("losses") or script.get("confined"):
+        return Spoken(language, [], needs_person=True)
+    own = [each.sentences for each in script["messages_to_say"] if each.language == language]
+    alerts = [spoken.list_sentences(each) for each in script["alerts"] if each.language == language]
+    return Spoken(language, list(chain(*own, *alerts)), needs_person=False)
+
+
+def describe_calls(case: Case, *, names_shelters: bool = False) -> dict[str, Any]:
     """Return the context of `crisis/people/script.html`: what to say to a case."""
     running = select_callees().filter(match_group(case, "case__"), campaign__ended_at=None)
     callee = running.order_by("-pk").first()
@@ -60,11 +79,12 @@ def describe_calls(case: Case) -> dict[str, Any]:
         **obstacles,
         "callee": read_case(callee) if callee else None,
         "instruction": answer.instruction,
-        "messages_to_say": _write_answer(case, answer, languages) if has_words else [],
+        "messages_to_say": _write_answer(case, answer, languages, names_shelters=names_shelters) if has_words else [],
         "alerts": [text for alert in to_read for text in _list_texts(alert, languages)],
         "awaits_alert": bool(calls),
         "order": order,
         "script_language": languages[0],
+        "own_language": languages[-1] if languages[-1] in phrases.load_phrases()["languages"] else languages[0],
         "order_shelters": sorted(list_available(order.room), key=lambda each: each != order.shelter) if order else [],
         "is_return_to_tell": is_return_to_tell and not has_words,
         "is_unchecked": case.contact_id is not None and case.source in engine.SELF_DECLARED,
@@ -78,7 +98,8 @@ def write_instruction(case: Case, situation: Situation) -> str:
     if not answer.orders or case.evacuated or case.status in engine.GRAVITY:
         return ""
     [message] = _write_answer(case, answer, _list_languages(situation, case, [])[-1:])
-    return " ".join(message.sentences[: len(message.lines)])
+    how_to_answer = [phrases.get_phrase("reply_left", message.language)] * (answer.instruction == Instruction.LEAVE)
+    return " ".join([*message.sentences[: len(message.lines)], *how_to_answer])
 
 
 def _describe_obstacles(case: Case) -> dict[str, Any]:
@@ -102,11 +123,13 @@ def _list_languages(situation: Situation, case: Case, calls: list[AlertCall]) ->
     return list(dict.fromkeys([main, *chosen]))
 
 
-def _write_answer(case: Case, answer: Answer, languages: list[str]) -> list[OwnMessage]:
+def _write_answer(
+    case: Case, answer: Answer, languages: list[str], *, names_shelters: bool = False
+) -> list[OwnMessage]:
     spoken_of = answer.orders or tuple(filter(None, [answer.ended]))
     alerts = {each.key: find_order_alert(each.zone) for each in spoken_of if each.zone}
     announced = {key: alert for key, alert in alerts.items() if alert}
-    wording = Wording(announced, names_shelters=answer.instruction != Instruction.LEAVE)
+    wording = Wording(announced, names_shelters=names_shelters or answer.instruction != Instruction.LEAVE)
     return [wording.write(answer, [case.location], language) for language in languages]
 
 

@@ -1,7 +1,12 @@
 """Who is asked for news: the residents' form, and the one queue of "Next call", which rounds and alerts feed."""
 
-from django.db.models import Q, QuerySet
-from django.db.models.functions import Coalesce
+from datetime import UTC, datetime, timedelta
+from functools import reduce
+from operator import or_
+
+from django.db.models import Case as Switch
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery, Value, When
+from django.db.models.functions import Coalesce, Greatest
 
 from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
@@ -10,9 +15,19 @@ from boucle.during.crisis.alerts import banner
 from boucle.during.crisis.alerts.queries import select_to_pass_on
 from boucle.during.crisis.alerts.subscribers.queries import select_waiting_calls
 from boucle.during.crisis.models import AlertCall, Room
+from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import cache_by_group, match_overlapping
+from boucle.foundation.voice import queries as voice_queries
+from boucle.foundation.voice.enums import Outcome, Purpose
+from boucle.foundation.voice.models import Call
+
+RESIDENTS_PURPOSES = (Purpose.INSTRUCTION, Purpose.WELFARE)
+RETRY_AFTER_PROBLEM = timedelta(minutes=5)  # meanwhile the machine tries others, in case the fault was this number's
+LONG_AGO = datetime(2000, 1, 1, tzinfo=UTC)
+# Of France, Belgium and their visitors. They only order the calls, so they need not be complete.
+MOBILE_PREFIXES = "+336 +337 +3245 +3246 +3247 +3248 +3249 +26269 +59069 +59469 +59669 +316 +491 +447".split()
 
 
 def asks_for_news(place: Territory) -> bool:
@@ -51,3 +66,50 @@ def match_awaiting_alert(situation: Situation) -> Q:
 def select_alert_calls() -> QuerySet[AlertCall]:
     """Select the calls still to make about alerts that are neither lifted nor replaced."""
     return select_waiting_calls().filter(alert__in=select_to_pass_on())
+
+
+def select_to_ring(room: Room) -> QuerySet[Case]:
+    """Select, most urgent first, those whom the machine has not tried since there was something new to tell or ask."""
+    situation = room.situation
+    is_free = Q(taken_until=None) | Q(taken_until__lte=clock.now())
+    waiting = select_to_phone(situation).filter(is_free, situation=situation)
+    if not room.has_automatic_rounds:
+        waiting = waiting.filter(~Q(instruction="") | match_awaiting_alert(situation))
+    tried = _select_recent_calls().exclude(outcome=Outcome.CANCELLED, key="")
+    tried = tried.filter(Q(problem="") | Q(ended_at__gt=clock.now() - RETRY_AFTER_PROBLEM))
+    return rank_for_calls(_with_due_time(waiting).filter(~Exists(tried)))
+
+
+def leave_out_ringing(cases: QuerySet[Case]) -> QuerySet[Case]:
+    """A person's call would find the line busy. Once the provider fails, its calls no longer count."""
+    if not voice_queries.has_provider() or voice_queries.find_failed_call():
+        return cases
+    ringing = voice_queries.select_ringing().filter(purpose__in=RESIDENTS_PURPOSES)
+    return cases.exclude(pk__in=ringing.values("reference"))
+
+
+def rank_for_calls(cases: QuerySet[Case]) -> QuerySet[Case]:
+    """Among equally urgent cases, put first those whom the machine missed, then those whom no SMS reaches."""
+    ranked = cases_queries.rank(cases)
+    if not voice_queries.has_provider():
+        return ranked
+    has_mobile = reduce(or_, (Q(phones__contains=each) for each in MOBILE_PREFIXES))
+    by_phone = (Exists(_select_recent_calls()).desc(), Switch(When(has_mobile, then=1), default=0))
+    order = list(ranked.query.order_by)
+    street_at = order.index("street")
+    return _with_due_time(ranked).order_by(*order[:street_at], *by_phone, *order[street_at:])
+
+
+def _select_recent_calls() -> QuerySet[Call]:
+    """For a subquery of `_with_due_time`."""
+    own = Call.objects.filter(purpose__in=RESIDENTS_PURPOSES, reference=OuterRef("pk"))
+    return own.filter(created_at__gte=OuterRef("due_at"))
+
+
+def _with_due_time(cases: QuerySet[Case]) -> QuerySet[Case]:
+    """Add the time of the last order, round, return, alert or expiry of good news."""
+    own_alerts = AlertCall.objects.filter(Q(case=OuterRef("pk")) | Q(case__merged_into=OuterRef("pk")))
+    last_alert = Subquery(own_alerts.exclude(due_since=None).order_by("-due_since").values("due_since")[:1])
+    expired_at = Switch(When(expires_at__lte=clock.now(), then="expires_at"))
+    times = ("since", "zone__ended_at", last_alert, expired_at)
+    return cases.alias(due_at=Greatest(*(Coalesce(each, Value(LONG_AGO)) for each in times)))

@@ -124,7 +124,7 @@ SUBPAGES = {
         "plans": "board conduct debrief debrief_empty debrief_write end play play_alone reached seen",
     },
     "crisis:field_staff": {"crisis": "door_streets team_sheet"},
-    "crisis:map": {"crisis": "act_on_zone change_order end_order street_lines zone"},
+    "crisis:map": {"crisis": "act_on_zone change_order end_order reach street_lines zone"},
     "crisis:people": {
         "crisis": (
             "add_party alert_calls declare door doors hosted_shelter_offers next_call offers party party_claim "
@@ -143,7 +143,12 @@ SUBPAGES = {
     "crisis:room_neighbour_sites": {
         "crisis": "assign_request neighbour_inbox neighbour_site neighbour_sites new_neighbour_site new_request"
     },
-    "crisis:alerts": {"crisis": "alert change_alert decide_alert download_alert give_order inform write_alert"},
+    "crisis:alerts": {
+        "crisis": (
+            "alert alert_audio alert_poster change_alert decide_alert download_alert give_order hear_alert inform"
+            " write_alert"
+        )
+    },
     "crisis:orders": {"crisis": "order write_order"},
     "crisis:reports": {
         "crisis": (

@@ -1,4 +1,4 @@
-"""Store emails and SMS in the demo mailbox."""
+"""Store emails, SMS and calls in the demo mailbox."""
 
 from collections.abc import Sequence
 
@@ -6,8 +6,10 @@ from django.core.mail import EmailMessage, EmailMultiAlternatives
 from django.utils.text import Truncator
 
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.messages.models import MailboxMail
 from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.voice.models import Call
 
 
 def _get_html_body(mail: EmailMessage) -> str:
@@ -33,3 +35,8 @@ def save_to_mailbox(email_messages: Sequence[EmailMessage]) -> None:
 def save_sms_to_mailbox(message: OutgoingSms) -> None:
     subject = f"SMS · {Truncator(message.text).chars(80)}"
     MailboxMail.objects.create(recipient=message.number, subject=subject, text=message.text, sent_at=clock.now())
+
+
+def save_call_to_mailbox(call: Call) -> None:
+    subject = f"{site_gettext('Automatic call')} · {Truncator(call.text).chars(80)}"
+    MailboxMail.objects.create(recipient=call.number, subject=subject, text=call.text, sent_at=clock.now())

@@ -1,4 +1,4 @@
-"""Detect what keeps emails and SMS from leaving, and list the people to phone instead."""
+"""Detect what keeps emails, SMS and calls from leaving, and list the people to phone instead."""
 
 import shutil
 import tempfile
@@ -22,6 +22,8 @@ from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType as SmsErrorType
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.voice import queries as voice_queries
+from boucle.foundation.voice.enums import Problem
 
 STALL_DELAY = timedelta(minutes=5)
 MIN_FREE_BYTES = 16 * 1024 * 1024  # SQLite's journal needs a few megabytes between checkpoints
@@ -44,6 +46,7 @@ class Outage:
     cause: Cause | None = None
     is_mail_down: bool = False
     sms_error: SmsErrorType | None = None
+    voice_problem: Problem | None = None
 
     def __bool__(self) -> bool:
         return bool(self.codes)
@@ -55,6 +58,7 @@ class Outage:
     @property
     def codes(self) -> list[str]:
         found = [self.cause and self.cause.value, self.is_mail_down and "no email", self.sms_error and "no SMS"]
+        found.append(self.voice_problem and "no calls")
         return [code for code in found if code]
 
 
@@ -74,7 +78,7 @@ def get_recent_outage() -> Outage:
 
 def detect_outage() -> Outage:
     sms_error = sms_queries.get_blocking_error() if sms_queries.has_gateway() else None
-    return Outage(_find_cause(), messages_queries.is_mail_server_down(), sms_error)
+    return Outage(_find_cause(), messages_queries.is_mail_server_down(), sms_error, voice_queries.find_problem())
 
 
 def is_queue_stalled() -> bool:

@@ -2,7 +2,7 @@
 
 import math
 from abc import ABC, abstractmethod
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cache
 from typing import Any
@@ -174,29 +174,41 @@ class Backend(ABC):
         return ERRORS_BY_STATUS.get(status, ErrorType.UNAVAILABLE if status >= 500 else ErrorType.CONFIGURATION)
 
     def request(self, method: str, url: str, *, body: bytes = b"", headers: Mapping[str, str] | None = None) -> bytes:
-        """Return the body of a 2xx response. Redirects are not followed: they would disclose the number."""
-        parts = urlsplit(url)
-        options: dict[str, Any] = {"redirect": False, "retries": False, "preload_content": False}
-        try:
-            response = _get_pool(parts.scheme, parts.hostname or "").request(
-                method,
-                url,
-                body=body or None,
-                headers={**({"Content-Type": "application/json"} if body else {}), **(headers or {})},
-                timeout=urllib3.Timeout(total=TIMEOUT_SECONDS),
-                **options,
-            )
-            content = response.read(MAX_RESPONSE_BYTES)
-            response.release_conn()
-        except urllib3.exceptions.LocationValueError as error:
-            raise GatewayError(ErrorType.CONFIGURATION, "URL") from error
-        except (OSError, urllib3.exceptions.HTTPError) as error:
-            raise GatewayError(ErrorType.UNAVAILABLE, type(error).__name__) from error
-        if not 200 <= response.status < 300:
-            delay = response.headers.get("Retry-After", "")
-            error_type = self.classify_error(response.status, content)
-            raise GatewayError(error_type, f"HTTP {response.status}", int(delay) if delay.isdecimal() else 0)
-        return content
+        return request(method, url, body, headers, classify=self.classify_error)
+
+
+def request(
+    method: str,
+    url: str,
+    body: bytes,
+    headers: Mapping[str, str] | None,
+    *,
+    classify: Callable[[int, bytes], ErrorType],
+    timeout: float | None = None,
+) -> bytes:
+    """Return the body of a 2xx response. Redirects are not followed: they would disclose the number."""
+    parts = urlsplit(url)
+    options: dict[str, Any] = {"redirect": False, "retries": False, "preload_content": False}
+    try:
+        response = _get_pool(parts.scheme, parts.hostname or "").request(
+            method,
+            url,
+            body=body or None,
+            headers={**({"Content-Type": "application/json"} if body else {}), **(headers or {})},
+            timeout=urllib3.Timeout(total=timeout or TIMEOUT_SECONDS),
+            **options,
+        )
+        content = response.read(MAX_RESPONSE_BYTES)
+        response.release_conn()
+    except urllib3.exceptions.LocationValueError as error:
+        raise GatewayError(ErrorType.CONFIGURATION, "URL") from error
+    except (OSError, urllib3.exceptions.HTTPError) as error:
+        raise GatewayError(ErrorType.UNAVAILABLE, type(error).__name__) from error
+    if not 200 <= response.status < 300:
+        delay = response.headers.get("Retry-After", "")
+        error_type = classify(response.status, content)
+        raise GatewayError(error_type, f"HTTP {response.status}", int(delay) if delay.isdecimal() else 0)
+    return content
 
 
 def parse_object(body: bytes) -> dict[str, Any]:

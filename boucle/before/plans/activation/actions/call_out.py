@@ -119,7 +119,7 @@ def _call_recipient(recipient: Recipient, replaced: Recipient | None) -> None:
     activation = recipient.activation
     now = clock.now()
     key = f"activated:{activation.pk}:call:{recipient.pk}:{replaced.pk if replaced else ''}:{now.timestamp():.0f}"
-    call = _format_call(recipient, replaced)
+    call = format_call(recipient, replaced)
     if replaced is None:  # the activation's email has left already
         send(recipient, key, _add_how_to_answer(call, recipient), build_answer_path(recipient))
     else:
@@ -208,7 +208,7 @@ def _release_deputies(recipient: Recipient) -> None:
         Recipient.objects.filter(pk=deputy.pk).update(call_at=None, called_at=None, took_over_at=None)
 
 
-def _format_call(recipient: Recipient, replaced: Recipient | None) -> str:
+def format_call(recipient: Recipient, replaced: Recipient | None) -> str:
     call = _("Crisis team activated: %(situation)s.") % {"situation": recipient.activation.situation.name}
     if place := find_meeting_place(recipient.activation):
         call += " " + _("Meeting place: %(meeting_place)s.") % {"meeting_place": place}

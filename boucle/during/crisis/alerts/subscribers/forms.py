@@ -18,6 +18,8 @@ from boucle.foundation.server.queries import mail_server
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.territories.forms import PlaceForm
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.voice import numbers
+from boucle.foundation.voice import queries as voice_queries
 
 # Codes go only to France, its overseas departments, Belgium and their neighbours, because fraudsters request codes for
 # costly networks. A territory with its own calling code, such as New Caledonia, also allows that one.
@@ -27,6 +29,10 @@ DESTINATION_LABELS: dict[tuple[bool, bool], Any] = {  # by whether the site can 
     (True, False): gettext_lazy("Your mobile number"),
     (False, True): gettext_lazy("Your email address"),
     (False, False): "",
+}
+CALLED_LABELS = {  # if the site makes calls, by whether it can send an email
+    True: gettext_lazy("Your mobile, landline or email address"),
+    False: gettext_lazy("Your mobile or landline"),
 }
 
 
@@ -82,7 +88,10 @@ class SignUpForm(SubscriberForm):
         field = self.fields["destination"]
         self.has_sms = sms_queries.has_gateway()
         self.has_email = not mail_server.is_unconfigured()
+        self.has_calls = voice_queries.has_provider()
         field.label = DESTINATION_LABELS[self.has_sms, self.has_email]
+        if self.has_calls:
+            field.label = CALLED_LABELS[self.has_email]
         field.help_text = _("We send a code there, to check that it is yours.")
         if self.data.get("push"):
             field.required = False
@@ -90,11 +99,13 @@ class SignUpForm(SubscriberForm):
 
     @property
     def can_send_code(self) -> bool:
-        return self.has_sms or self.has_email
+        return self.has_sms or self.has_email or self.has_calls
 
     def clean_destination(self) -> str:
         value = super().clean_destination()
-        if self.channel == AlertChannel.CALL:
+        if self.channel == AlertChannel.SMS and self.has_calls and not self.has_sms:
+            self.channel = AlertChannel.CALL
+        if self.channel == AlertChannel.CALL and not (self.has_calls and numbers.may_ring(value, self.home)):
             raise forms.ValidationError(
                 _("A landline cannot receive the code. Ask the town hall to put it on the call list.")
             )

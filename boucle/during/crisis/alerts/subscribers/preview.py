@@ -10,11 +10,12 @@ from django.db.models import Q
 
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.enums import CaseOrigin
+from boucle.during.crisis.alerts import display, proposals, spoken
 from boucle.during.crisis.alerts.subscribers import recipients
 from boucle.during.crisis.alerts.subscribers.audience import Audience
 from boucle.during.crisis.alerts.subscribers.households import Households, Sending
 from boucle.during.crisis.alerts.subscribers.recipients import Callees, Recipient
-from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.enums import AlertChannel, ZoneKind
 from boucle.during.crisis.instructions.engine import Answer, Instruction
 from boucle.during.crisis.instructions.queries import decide_case
 from boucle.during.crisis.models import PublicAlert
@@ -25,6 +26,29 @@ from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OptOut
 from boucle.foundation.territories.addresses.values import Address
+from boucle.foundation.voice import queries as voice_queries
+from boucle.foundation.voice import speech
+
+
+@dataclass(frozen=True)
+class Calls:
+    """What the machine would do. It spares those who answer their SMS first."""
+
+    count: int
+    text: str
+    language: str
+
+    @property
+    def duration(self) -> str:
+        return formatting.format_duration(voice_queries.estimate_minutes(self.count, self.text))
+
+    @property
+    def exceeds_limit(self) -> bool:
+        return voice_queries.count_today() + self.count > voice_queries.get_daily_limit()
+
+    @property
+    def can_play(self) -> bool:
+        return speech.can_speak(self.language)
 
 
 @dataclass
@@ -39,6 +63,7 @@ class Preview:
     dropped: int = 0  # subscribers who were in the previous version's area but are not in this one
     example: str = ""  # of an order: the SMS for its first street
     conditional_example: str = ""
+    calls: Calls | None = None
 
     @property
     def cost(self) -> Decimal:
@@ -74,7 +99,27 @@ def preview_audience(alert: PublicAlert) -> Preview:
         _count_households(preview, Households(alert), skipped)
     else:
         _count_audience(preview, Audience(alert), skipped)
+    if voice_queries.has_provider():
+        preview.calls = Calls(_count_calls(preview, alert), write_spoken_example(alert), alert.texts[0]["language"])
     return preview
+
+
+def write_spoken_example(alert: PublicAlert) -> str:
+    """Return the text of an alert's automatic calls. That of an order names its first street."""
+    language = alert.texts[0]["language"]
+    sentences = spoken.list_sentences(display.build_alert_text(alert, alert.texts[0]))
+    if alert.proposal:
+        households = Households(alert)
+        answer, home = _build_example(households)
+        sentences = households.write_answer(answer, [home], language).sentences
+    return spoken.frame_instruction(display.get_page_territory(alert).name, sentences, language)
+
+
+def _count_calls(preview: Preview, alert: PublicAlert) -> int:
+    """An evacuation and its end are also phoned to mobiles, until they answer."""
+    proposal = proposals.get_proposal(alert)
+    rings_mobiles = proposal is not None and proposal.kind == ZoneKind.EVACUATED
+    return preview.channels[AlertChannel.CALL] + preview.channels[AlertChannel.SMS] * rings_mobiles
 
 
 def _count_audience(preview: Preview, audience: Audience, skipped: set[str]) -> None:
@@ -106,7 +151,7 @@ def _count_recipient(preview: Preview, audience: Audience, recipient: Recipient,
 
 
 def _count_households(preview: Preview, households: Households, skipped: set[str]) -> None:
-    preview.example = _write_example(households)
+    preview.example = _write_sms(households, *_build_example(households))
     segments: dict[str, int] = {}
     for sending in _iter_sendings(preview, households, skipped):
         is_conditional = Instruction.UNSURE in sending.instructions
@@ -165,13 +210,13 @@ def _count_evacuees(households: Households, found: list[Recipient]) -> int:
     return sum(each.instruction == Instruction.LEAVE and bool(each.is_inside(order.key)) for each in answers)
 
 
-def _write_example(households: Households) -> str:
+def _build_example(households: Households) -> tuple[Answer, Address]:
     order = households.announced.orders[households.announced.current_key]
     verdicts = {order.key: True}
     ended = Answer(Instruction.RETURN, ended=order, verdicts=verdicts)
     answer = ended if order.ended_at else Answer(order.instruction, order, verdicts=verdicts)
     streets = [each.street for each in order.area.stretches] or sorted(order.area.street_counts)
-    return _write_sms(households, answer, Address(street="".join(streets[:1])))
+    return answer, Address(street="".join(streets[:1]))
 
 
 def _write_sms(households: Households, answer: Answer, home: Address) -> str:

@@ -22,7 +22,8 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import form_pages, restores, text
+from boucle.foundation.core import form_pages, phones, restores, text
+from boucle.foundation.core.languages import get_country
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -32,6 +33,9 @@ from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType, Status
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.voice import backends as voice_backends
+from boucle.foundation.voice.enums import Outcome, Purpose
+from boucle.foundation.voice.models import Call
 
 FORM_METHODS = ["GET", "HEAD", "POST"]
 MAX_SIGN_UPS_AN_HOUR = 200  # from one network: a shelter's Wi-Fi serves hundreds of people
@@ -41,6 +45,12 @@ PAGE_SIZE = 50
 
 def _is_sms_blocked(territory_id: int) -> bool:
     return sms_queries.has_gateway() and sms_queries.get_blocking_error(territory_id) not in (None, ErrorType.RATE)
+
+
+def _describe_caller() -> dict[str, str]:
+    """Residents are told the number, because the ranges that a machine may show are also those of sales calls."""
+    number = voice_backends.build_config().number if voice_backends.get_backend_name() else ""
+    return {"caller_number": phones.format_for_display(number, get_country().code)}
 
 
 @never_cache
@@ -71,6 +81,7 @@ def sign_up(request: HttpRequest, slug: str) -> HttpResponseBase:
             "place": territory,
             "push_key": web_push.get_public_key(),
             "is_sms_blocked": _is_sms_blocked(territory.pk),
+            **_describe_caller(),
         },
     )
 
@@ -91,7 +102,9 @@ def confirm_subscription(request: HttpRequest, token: str) -> HttpResponseBase:
         email = OutgoingEmail.objects.filter(dedupe=key).first()
         is_held = sms and sms.status == Status.QUEUED and _is_sms_blocked(subscriber.territory_id)
         has_failed = is_held or (sms and sms.needs_call) or (email and email.delivery_state == "failed")
-        return {"subscriber": subscriber, "has_failed": has_failed}
+        call = Call.objects.filter(purpose=Purpose.CODE, reference=subscriber.pk).last()
+        is_missed = call is not None and call.outcome not in ("", Outcome.ANSWERED)
+        return {"subscriber": subscriber, "has_failed": has_failed or is_missed, **_describe_caller()}
 
     return form_pages.form_page(
         request,

@@ -18,6 +18,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.models import Escalation
 from boucle.during.crisis.open_items import duty, queries, ranking, ringing
+from boucle.during.crisis.open_items.actions import waking
 from boucle.during.crisis.open_items.worklist import list_visible_territory_ids
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
@@ -36,6 +37,7 @@ from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue as sms_enqueue
 from boucle.foundation.sms.enums import ErrorType, Priority
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.voice import queries as voice_queries
 
 # The gap after a member's first, second and later digests of a shift.
 DIGEST_GAPS, SHIFT = tuple(timedelta(hours=hours) for hours in (1, 2, 4)), timedelta(hours=12)
@@ -149,14 +151,14 @@ def _notify_staff(due: list[DueItem], *, wakes: bool) -> dict[str, datetime]:
     """Notify each item's recipients. Return until when an item waits, if all of them have had a digest too recently."""
     load_duty = cache(duty.load_duty)
     find_next_digest = cache(_find_next_digest_time)
-    can_be_texted = cache(_can_be_texted)
+    can_be_woken = cache(_can_be_woken)
     by_user: dict[User, list[DueItem]] = defaultdict(list)
     handled: list[tuple[DueItem, ringing.Audience]] = []
     waits = {}
     for each in due:
         item = each.item
         outsiders = load_duty(item.territory_id).last_resort
-        can_ring = partial(can_be_texted, territory_id=item.territory_id)
+        can_ring = partial(can_be_woken, territory_id=item.territory_id)
         audience = ringing.choose_audience(item, each.round, load_duty(item.territory_id), can_ring)
         ready = [user for user in audience.users if wakes or find_next_digest(user, item.is_urgent) <= clock.now()]
         if ready or not audience.users:
@@ -176,11 +178,15 @@ def _point_to_group_page(due: DueItem) -> DueItem:
     return due._replace(item=replace(due.item, url=reverse("crisis:escalated")))
 
 
-def _can_be_texted(user: User, territory_id: int) -> bool:
+def _can_be_woken(user: User, territory_id: int) -> bool:
     prefix = sms_queries.get_reachable_prefix()
-    if prefix is None or not user.phone:
+    if not user.phone or (prefix is None and not voice_queries.has_provider()):
         return False
-    return any(each.startswith(prefix) for each in list_mobiles(user.phone, Territory.objects.get(pk=territory_id)))
+    territory = Territory.objects.get(pk=territory_id)
+    mobiles = (
+        [] if prefix is None else [each for each in list_mobiles(user.phone, territory) if each.startswith(prefix)]
+    )
+    return bool(mobiles or waking.find_number(user, territory))
 
 
 def _send_and_record(
@@ -259,10 +265,14 @@ def _notify_member(user: User, due: list[DueItem], *, wakes: bool) -> messages_a
         ],
         "path": whole_list,
     }
+    key = (DANGER_KEY if wakes else DIGEST_KEY) + hashlib.sha256(rounds.encode()).hexdigest()[:40]
+    territory = Territory.objects.get(pk=due[0].item.territory_id)
+    if wakes:
+        waking.queue_call(user=user, territory=territory, key=key)
     return messages_actions.notify(
         to=[user],
-        key=(DANGER_KEY if wakes else DIGEST_KEY) + hashlib.sha256(rounds.encode()).hexdigest()[:40],
-        territory=Territory.objects.get(pk=due[0].item.territory_id),
+        key=key,
+        territory=territory,
         text=sms.compose_message([_("URGENT"), *_summarize_items(due)]) if wakes else "",
         path=due[0].item.url if len(due) == 1 else whole_list,
         email=messages_actions.Email(template=Template.OPEN_ITEMS, context=context),

@@ -14,12 +14,19 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import AlertCall, AlertSubscriber, Room
 from boucle.during.crisis.orders.actions import residents
-from boucle.during.crisis.people.queries import match_awaiting_alert, select_to_phone
+from boucle.during.crisis.people.queries import (
+    RESIDENTS_PURPOSES,
+    leave_out_ringing,
+    match_awaiting_alert,
+    rank_for_calls,
+    select_to_phone,
+)
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.voice.models import Call
 
 RETRY_DELAY = timedelta(hours=1)
 PRESSING_RETRY_DELAY = timedelta(minutes=15)
@@ -38,7 +45,8 @@ def claim_next_call(*, room: Room, user: User) -> Case | None:
     # A claim on a grave status outlives an unanswered call, so it does not mean that the call is unfinished.
     unfinished = waiting.filter(taken_by=user, taken_until__gt=now, visit_at=None).exclude(status__in=engine.GRAVE)
     case = unfinished.first()
-    case = case or queries.rank(waiting.filter(is_due, Q(taken_until=None) | Q(taken_until__lte=now))).first()
+    free = leave_out_ringing(waiting.filter(is_due, Q(taken_until=None) | Q(taken_until__lte=now)))
+    case = case or rank_for_calls(free).first()
     if case is not None:
         Case.objects.filter(pk=case.pk).update(taken_by=user, taken_until=now + calls_actions.CLAIM_DURATION)
     return case
@@ -71,7 +79,8 @@ def add_alert_calls(
 def drop_alert_calls(*, situation: Situation, subscriber_ids: Iterable[int], **kwargs: Any) -> None:
     """Take off the list those who were only on it for a call that is no longer needed."""
     unused = Case.objects.filter(situation=situation, instruction="", updates=None, merged=None, merged_into=None)
-    unused = unused.exclude(queries.match_followed())
+    rung = Call.objects.filter(purpose__in=RESIDENTS_PURPOSES).exclude(placed_at=None)  # their key may still come
+    unused = unused.exclude(queries.match_followed()).exclude(pk__in=rung.values("reference"))
     unused.filter(subscriber_id__in=list(subscriber_ids), alert_calls=None, listings=None).delete()
 
 

@@ -23,12 +23,18 @@ from boucle.foundation.territories.queries import match_granting
 
 @transaction.atomic
 def start_round(
-    *, room: Room, user: User, is_for_all: bool = False, hours: int | None = None, script: str = ""
+    *,
+    room: Room,
+    user: User,
+    is_for_all: bool = False,
+    hours: int | None = None,
+    script: str = "",
+    is_automatic: bool = False,
 ) -> None:
     """Ask again for news of the register's people, or of everybody. `hours` sets how often rounds then repeat."""
     rules.check_operate(room, user)
     situation = _lock_open_room(room).situation
-    Room.objects.filter(pk=room.pk).update(round_hours=hours or room.round_hours)
+    Room.objects.filter(pk=room.pk).update(round_hours=hours or room.round_hours, has_automatic_rounds=is_automatic)
     if is_for_all:
         Room.objects.filter(pk=room.pk).update(asks_news=True)
         invalidate_pages(situation)  # the residents' form now offers to give news

@@ -24,6 +24,7 @@ from boucle.foundation.territories.addresses import coverage
 from boucle.foundation.territories.addresses.fields import KEEP_AS_TYPED, AddressField, AddressForm, AddressMixin
 from boucle.foundation.territories.addresses.values import Address, Precision
 from boucle.foundation.territories.engine import points
+from boucle.foundation.voice import queries as voice_queries
 
 MAX_PEOPLE = 100_000
 MAX_NOTE_LENGTH = 2000
@@ -139,6 +140,16 @@ class RoundForm(forms.Form):
         ],
         required=False,
     )
+    is_automatic = forms.BooleanField(
+        label=gettext_lazy("Start with automatic calls"),
+        help_text=gettext_lazy("Key 1: I am well. Key 2: I need help. Vulnerable people still get a person’s call."),
+        required=False,
+    )
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        if not voice_queries.has_provider():
+            del self.fields["is_automatic"]
 
     @staticmethod
     def get_script() -> str:

@@ -38,7 +38,7 @@ def start_round(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
         lede=_("Earlier good news stops counting. Emergencies and people in shelters keep their status."),
         save=lambda data: rounds.start_round(room=ctx.room, user=ctx.user, script=RoundForm.get_script(), **data),
         next_url=lambda _saved: redirect_to_next_call(request, ctx) if "at_once" in request.POST else url,
-        form_options={"initial": {"hours": ctx.room.round_hours}},
+        form_options={"initial": {"hours": ctx.room.round_hours, "is_automatic": ctx.room.has_automatic_rounds}},
         submit_label=_("Start the calls"),
         cancel_url=url,
     )

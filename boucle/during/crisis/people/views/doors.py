@@ -119,6 +119,7 @@ def _build_doors_context(request: HttpRequest, team: Team) -> dict[str, Any]:
     streets = doors.list_streets(team.situation, team.streets)
     if not streets:
         return {}
+    streets.sort(key=lambda each: (not each["grave"], not each["remaining"], team.streets.index(each["street"])))
     street = next((each for each in streets if each["street"] == request.GET.get("street")), streets[0])
     cases = list(queries.select_doors(team.situation, [street["street"]]))
     emergencies = doors.list_emergencies(team.situation, team.streets)

@@ -31,8 +31,11 @@ def get_or_create_team(*, situation: Situation, name: str) -> Team:
 
 
 @transaction.atomic
-def assign_streets(*, room: Room, user: User, name: str, streets: Sequence[str]) -> Team:
-    """Give the streets to the team of that name, which is created if needed, and take them from other teams."""
+def assign_streets(*, room: Room, user: User, name: str, streets: Sequence[str], keeps_order: bool = False) -> Team:
+    """Give the streets to the team of that name, which is created if needed, and take them from other teams.
+
+    The team walks them in alphabetical order, or with `keeps_order` in the order given.
+    """
     rules.check_operate(room, user)
     situation = actions.lock_room(room).situation
     if situation.is_closed:
@@ -44,7 +47,7 @@ def assign_streets(*, room: Room, user: User, name: str, streets: Sequence[str])
             other.save(update_fields=["streets"])
             text_streets(other, site_gettext("%(team)s, another team takes over: %(streets)s."), taken)
     if added := [street for street in streets if street not in team.streets]:
-        team.streets = sorted([*team.streets, *added])
+        team.streets = [*team.streets, *added] if keeps_order else sorted([*team.streets, *added])
         team.save(update_fields=["streets"])
         template = site_gettext("Door to door, %(team)s: %(streets)s.")
         entry = template % {"team": team.name, "streets": ", ".join(added)}

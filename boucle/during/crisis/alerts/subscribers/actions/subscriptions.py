@@ -34,8 +34,14 @@ from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue, receive
 from boucle.foundation.territories.addresses.values import NO_ADDRESS, Address
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.voice import queries as voice_queries
+from boucle.foundation.voice.actions import calls
+from boucle.foundation.voice.enums import Purpose as CallPurpose
+from boucle.foundation.voice.registry import Draft
 
 MAX_CODES_A_DAY = 5  # to one number or address
+MAX_SPOKEN_CODES_A_DAY = 3
+CALLS_FOR_EACH_CODE = 20  # of the daily limit
 MAX_WRONG_CODES = 5
 MAX_UNCONFIRMED_SMS = 500  # per day for the whole site, so that a bot cannot use up the SMS credit
 CODE_SMS_VALIDITY = timedelta(hours=1)
@@ -69,12 +75,35 @@ def sign_up(details: Details) -> AlertSubscriber:
         raise NotAllowedError(
             _("No more codes can be sent by SMS today. Use your email address, or ask the town hall.")
         )
+    if details.channel == AlertChannel.CALL and not _may_speak_code(details, pending):
+        raise NotAllowedError(_("Too many codes were sent there today. Try again tomorrow, or ask the town hall."))
     subscriber = _create_subscriber(details)
     if details.channel == AlertChannel.PUSH:
         dispatch.queue_current_alerts(_confirm_subscriber(subscriber).pk)
         return subscriber
     _send_code(subscriber)
     return subscriber
+
+
+def _may_speak_code(details: Details, pending: QuerySet[AlertSubscriber]) -> bool:
+    """A stranger must neither pester a neighbour nor use up the calls of the day."""
+    rung = pending.filter(channel=AlertChannel.CALL)
+    is_pestered = rung.filter(destination=details.destination).count() >= MAX_SPOKEN_CODES_A_DAY
+    return not is_pestered and rung.count() < max(1, voice_queries.get_daily_limit() // CALLS_FOR_EACH_CODE)
+
+
+def _speak_code(subscriber: AlertSubscriber, code: str, key: str) -> None:
+    text = _("%(place)s. Your code to get alerts is: %(code)s. If you did not ask for it, hang up.")
+    draft = Draft(
+        dedupe=f"{key}:{subscriber.created_at.timestamp()}",
+        purpose=CallPurpose.CODE,
+        reference=subscriber.pk,
+        territory=subscriber.territory,
+        number=subscriber.destination,
+        language=get_language_code(),
+        text=text % {"place": subscriber.territory.name, "code": ", ".join(code)},
+    )
+    calls.queue_call(draft)
 
 
 def _get_code_budget() -> int:
@@ -96,6 +125,9 @@ def _create_subscriber(details: Details, enrolled_by: User | None = None) -> Ale
 def _send_code(subscriber: AlertSubscriber) -> None:
     code = queries.compute_code(subscriber)
     key = f"alert-code:{subscriber.pk}"
+    if subscriber.channel == AlertChannel.CALL:
+        _speak_code(subscriber, code, key)
+        return
     message = _("%(code)s is your code to get alerts. If you did not ask for it, ignore this message.") % {"code": code}
     if subscriber.channel == AlertChannel.SMS:
         opt_out = phrases.get_phrase("opt_out", get_language_code()) if sms_queries.can_mention_stop() else ""

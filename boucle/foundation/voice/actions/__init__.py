@@ -1,0 +1,1 @@
+"""Queue, place and end calls."""
