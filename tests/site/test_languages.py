@@ -2,6 +2,7 @@
 
 import re
 import tomllib
+from types import SimpleNamespace
 
 import polib
 import pytest
@@ -19,6 +20,7 @@ from boucle.during.crisis.instructions import responses
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert
 from boucle.during.crisis.orders.address_check import check_address
 from boucle.during.crisis.people.actions import comparisons
+from boucle.during.crisis.shelters.head_counts import parse_head_count
 from boucle.foundation.core import countries, languages, page_cache, stock_phrases
 from boucle.foundation.danger import detector
 from boucle.foundation.server.queries import stored_settings
@@ -33,6 +35,7 @@ from boucle.foundation.territories.addresses.reader import read_address
 from boucle.foundation.territories.models import Territory
 from config import translations
 from tests import scenes
+from tests.during.crisis.alerts.subscribers.helpers import subscribe
 from tests.factories import accounts, addresses, orders, situations
 from tests.html_forms import submit
 from tests.roles import read_main
@@ -257,7 +260,16 @@ def test_a_subscriber_who_gave_no_name_and_says_that_they_are_safe_is_counted_on
     assert Case.objects.filter(merged_into=None, phones=mobile).get().status in engine.SAFE
 
 
-@pytest.mark.parametrize("words", ["Wir sind in Sicherheit", "Wir sind weg!", "Wij zijn vertrokken"])
+@pytest.mark.parametrize(
+    "words",
+    [
+        "Wir sind in Sicherheit",
+        "Wir sind weg!",
+        "Wij zijn vertrokken",
+        "Hilfe nicht mehr nötig",
+        "Hulp niet meer nodig",
+    ],
+)
 def test_plain_good_news_raises_no_doubt_of_danger(words):
     assert detector.grade_text(words) == detector.Grade.CALM
 
@@ -279,3 +291,27 @@ def test_staff_preview_an_alert_as_its_readers_get_it(eupen, staff, room):
     alert = orders.draft_order(staff, room, streets="Haasstraße", headline="Raus aus der Unterstadt")
     preview = staff.get(reverse("crisis:alert", args=[room.pk, alert.pk])).text
     assert preview.count('<span lang="de">Raus aus der Unterstadt</span>') == len(alert.texts) - 1
+
+
+@pytest.mark.parametrize(
+    ("written", "count"),
+    [("3 Personen", 3), ("vier", 4), ("twee", 2), ("2 Erwachsene und 3 Kinder", 5), ("2 volwassenen en een baby", 3)],
+)
+def test_a_head_count_is_read_in_dutch_and_german(written, count):
+    assert parse_head_count(written) == count
+
+
+def test_an_earlier_return_stops_excepting_streets_that_have_gone_home_too(eupen, staff, room):
+    zone = orders.give_order(staff, room, streets="Haasstraße\nSchilsweg")
+    orders.order_return(staff, zone, ["Schilsweg"])
+    orders.order_return(staff, room.zones.get(ended_at=None))
+    assert "Außer" not in Client().get("/t/eupen/alerts/").text
+
+
+def test_the_reply_that_repeats_an_order_to_leave_says_which_word_to_answer(eupen, staff, room, gateway):
+    subscribe(SimpleNamespace(room=room, mayor=accounts.coordinator(eupen)), "+32470123456", address="Haasstraße 4")
+    AlertSubscriber.objects.update(language="de")
+    orders.give_order(staff, room, streets="Haasstraße")
+    receive.record_events([Incoming("+32470123456", "Wir sind in Sicherheit", gateway_id="1")])
+    receive.dispatch_incoming()
+    assert read_sms_answer(re.search(r"Antworten Sie (\w+)", OutgoingSms.objects.latest("pk").text)[1]) == "left"

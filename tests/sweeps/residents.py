@@ -97,7 +97,8 @@ def live_through_a_flood(resident):
     resident.get("/reported/no-such-link/")
     with town.flood() as board:
         room = town.situation.room
-        orders.give_order(town.client, room, kind="confined", event="flood", streets="rue Haute")
+        streets = "rue Haute côté impair\nrue Longue du 1 au 10"
+        orders.give_order(town.client, room, kind="confined", event="flood", streets=streets)
         deliver()
         resident.browse()
         resident.check_addresses()

@@ -38,7 +38,7 @@ MODULES = """
     reporting/forms.py reporting/progress.py reporting/views.py alerts/changes.py alerts/display.py alerts/banner.py
     registry/navigation.py templatetags/languages.py
 """
-FRENCH_WORDS = re.compile(r"(?i)\b(vous|votre|vos|les|pour|avec|dans|est|pas|et|aux?|une|sur|\w{3,}ez|janvier)\b")
+FRENCH_WORDS = re.compile(r"(?i)\b(vous|votre|vos|les|pour|avec|dans|est|pas|et|aux?|une|sur|\w{3,}ez|janvier|côté)\b")
 ENGLISH_WORDS = re.compile(r"(?i)\b(the|your?|and|with|this)\b")
 SHOWN = "//*[not(self::script or self::style)]/text() | //@aria-label | //@placeholder | //@title | //@alt"
 MIN_LEAK_LENGTH = 8  # shorter words are found inside French ones

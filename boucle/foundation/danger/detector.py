@@ -14,10 +14,13 @@ from boucle.foundation.danger.engine import builtin, lexicon, semantic
 logger = logging.getLogger(__name__)
 BORDERLINE_SCORE = -1.0
 PLAIN_SCORE = 2.0
+MAX_GOOD_NEWS_LENGTH = 60
 # Whole messages that plainly give good news. The detector knows too little Dutch and German to tell.
 GOOD_NEWS = re.compile(
     r"(?:(?:wir sind|ich bin|alle sind) (?:alle )?(?:in sicherheit|weg|gegangen|weggefahren)"
-    r"|(?:wij zijn|we zijn|ik ben) (?:veilig|in veiligheid|vertrokken))(?: danke| bedankt)?"
+    r"|(?:wij zijn|we zijn|ik ben) (?:veilig|in veiligheid|vertrokken)"
+    r"|(?:hilfe nicht mehr|keine hilfe(?: mehr)?) (?:notig|benotigt)|(?:hulp niet meer|geen hulp(?: meer)?) nodig"
+    r")(?: danke| bedankt)?"
 )
 
 
@@ -29,12 +32,12 @@ class Grade(Enum):
 
 def may_be_in_danger(text: str) -> bool:
     """Run the built-in detector. It uses no network and takes under a millisecond for a short text."""
-    return builtin.score_text(text) > 0
+    return _score(text) > 0
 
 
 def is_plain_danger(text: str) -> bool:
     """Return whether the words leave little doubt. Such a flag is seldom a false alarm."""
-    return builtin.score_text(text) > PLAIN_SCORE
+    return _score(text) > PLAIN_SCORE
 
 
 def reports_danger(text: str) -> bool:
@@ -46,11 +49,15 @@ def reports_danger(text: str) -> bool:
 
 
 def grade_text(text: str) -> Grade:
-    score = builtin.score_text(text)
+    score = _score(text)
     if score > 0:
         return Grade.DANGER
-    is_borderline = score > BORDERLINE_SCORE and not GOOD_NEWS.fullmatch(" ".join(tokenize(text)))
-    return Grade.BORDERLINE if is_borderline else Grade.CALM
+    return Grade.BORDERLINE if score > BORDERLINE_SCORE else Grade.CALM
+
+
+def _score(text: str) -> float:
+    is_good_news = len(text) <= MAX_GOOD_NEWS_LENGTH and GOOD_NEWS.fullmatch(" ".join(tokenize(text)))
+    return BORDERLINE_SCORE if is_good_news else builtin.score_text(text)
 
 
 def get_model_folder() -> Path:

@@ -50,6 +50,7 @@ def test_the_members_of_the_five_disciplines_are_printed_and_called_out(town):
     committee = " ".join(pages).rpartition("Cellule de sécurité et comité de coordination")[2][:500]
     assert all(name in committee for name in ("Luc Feron", "Anne Dewez", "Marc Gilson", "Paul Closset"))
     assert "par le conseil communal" in cover and "gouverneur" in cover
+    assert "Centre de crise" in " ".join(pages) and get_verdicts(plan)["contacts-information"] != "covered"
     assert "Centrale 112 ou le premier responsable" in " ".join(pages)
     called = plan_active.activation(plan.scenarios.first()).recipients.values_list("function", flat=True)
     assert {"Responsable D1", "Responsable D2", "Responsable D3"} <= set(called)

@@ -187,7 +187,8 @@ def _format_file(task: Task, file: EvidenceFile) -> str:
 
 
 def _build_decisions(room: Room) -> Part:
-    entries = room.entries.filter(kind=EntryKind.DECISION, strike=None).order_by("happened_at", "number")
+    is_decision = Q(kind=EntryKind.DECISION) | Q(phase__gt="")  # the lifting of a phase is logged as a note
+    entries = room.entries.filter(is_decision, strike=None).order_by("happened_at", "number")
     decisions = [(each.happened_at, each.shown_text, each.sender, each.shown_reason) for each in entries]
     decisions += _iter_reported_decisions(room, {each.number for each in entries})
     rows = [[_format_time(at), *cells] for at, *cells in sorted(decisions, key=lambda each: each[0])]

@@ -9,7 +9,7 @@ from django.http import HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.before.plans import views
 from boucle.before.plans.adoption import actions, approvals, queries
@@ -30,7 +30,7 @@ ADOPTION_ORDER = re.compile(r"(?i)arrêté d.adoption|adoption order")
 
 
 class AdoptionForm(VersionedForm):
-    on = DateField(label=gettext_lazy("Date of the decision"), initial=clock.today)
+    on = DateField(label=pgettext_lazy("adoption", "Date of the decision"), initial=clock.today)
     publishes_leaflet = forms.BooleanField(label=gettext_lazy("Publish the leaflet for residents"), required=False)
 
 

@@ -29,6 +29,7 @@ SERVICE_ALIASES = {
     "neighbours": ("Communauté de communes", "Communauté d’agglomération", "Métropole"),
     "water": ("Veolia", "Saur", "Suez", "SWDE", "Vivaqua", "Syndicat des eaux"),
     "power": ("Enedis", "ERDF", "ORES", "RESA", "Sibelga"),
+    "information": (),
 }
 SERVICE_KEYS = {"police": "police", "fire": "rescue", "prefecture": "authority"}  # by kind of public finding
 

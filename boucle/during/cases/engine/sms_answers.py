@@ -20,6 +20,7 @@ DEPARTURES = {
     "wij zijn vertrokken": "nl",
     "we zijn vertrokken": "nl",
     "wir sind weg": "de",
+    "sind weg": "de",
     "wir sind gegangen": "de",
     "wir sind weggefahren": "de",
     "we have left": "en",

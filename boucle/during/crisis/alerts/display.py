@@ -16,7 +16,7 @@ from django.utils.translation import ngettext
 
 from boucle.during.crisis.alerts import changes, named_shelters, translations
 from boucle.during.crisis.alerts.engine import paste_texts, phrases
-from boucle.during.crisis.enums import CapMessageType, CapStatus
+from boucle.during.crisis.enums import CapMessageType, CapStatus, ZoneKind
 from boucle.during.crisis.geometry import areas
 from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.instructions import responses
@@ -201,6 +201,9 @@ class LocalizedAlert:
         """An evacuated area grows and shrinks, so its streets are left to the order that is shown above."""
         if not self.alert.exclusions:
             return []
+        if self.alert.type == CapMessageType.CANCEL and _has_later_end(self.alert):
+            is_anybody_away = self.alert.room.zones.filter(kind=ZoneKind.EVACUATED, ended_at=None).exists()
+            return [_("Outside the evacuated area")] if is_anybody_away else []
         if self.is_evacuation or self.alert.type == CapMessageType.CANCEL:
             return _list_exclusions(self.alert, get_page_language())
         return [_("Outside the evacuated area")] if self.is_beside_evacuation else []
@@ -266,7 +269,7 @@ def _build_reader_text(alert: PublicAlert, language: str) -> AlertText:
         return build_alert_text(alert, main)
     completed = translations.complete(alert, language)
     completed["description"] = completed["description"] or main.get("description", "")
-    kept = [main["headline"], main.get("description", ""), *main["steps"]]
+    kept = [phrases.translate_extents(main["headline"], language), main.get("description", ""), *main["steps"]]
     return replace(build_alert_text(alert, completed), kept=kept, kept_language=main["language"])
 
 
@@ -289,7 +292,7 @@ def build_alert_text(alert: PublicAlert, text: Mapping[str, Any]) -> AlertText:
     return AlertText(
         language=language,
         event=text["event"],
-        headline=text["headline"],
+        headline=phrases.translate_extents(text["headline"], language),
         description=text.get("description", ""),
         steps=_correct_steps(alert, text["steps"], language) if is_real and not is_over else text["steps"],
         until="" if is_over else phrases.format_expiry(timezone.localtime(alert.expires_at), clock.today(), language),
@@ -305,11 +308,17 @@ def list_places(alert: PublicAlert, language: str) -> list[str]:
     circle = areas.parse_circle(alert.circle)
     if circle and alert.centre:
         return [phrases.format_circle(alert.centre, circle.kilometres, language)]
-    return [alert.centre] if alert.polygon and alert.centre else list(alert.streets)
+    if alert.polygon and alert.centre:
+        return [alert.centre]
+    return [phrases.translate_extents(each, language) for each in alert.streets]
+
+
+def _has_later_end(alert: PublicAlert) -> bool:
+    return alert.room.alerts.filter(type=CapMessageType.CANCEL, pk__gt=alert.pk).exclude(sent_at=None).exists()
 
 
 def _list_exclusions(alert: PublicAlert, language: str) -> list[str]:
-    names = ", ".join(each["name"] for each in alert.exclusions)
+    names = phrases.translate_extents(", ".join(each["name"] for each in alert.exclusions), language)
     return [phrases.get_phrase("except", language).format(place=names)] if names else []
 
 

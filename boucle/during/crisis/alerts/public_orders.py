@@ -241,6 +241,7 @@ class Return:
     @property
     def text(self) -> str:
         area = summarize_names(self.names, display.MAX_LISTED_STREETS)
+        area = phrases.translate_extents(area, display.get_page_language())
         if self.order.area.territory.level != Level.COMMUNE:
             area = f"{area} ({format_communes(self.order)})"
         if self.held_by and self.order.area.is_drawn:

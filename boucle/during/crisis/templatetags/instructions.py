@@ -77,7 +77,8 @@ def hazard_label(code: str) -> str:
 
 @register.filter
 def street_list(names: Sequence[str]) -> str:
-    return public_orders.summarize_names(names, display.MAX_LISTED_STREETS)
+    summary = public_orders.summarize_names(names, display.MAX_LISTED_STREETS)
+    return phrases.translate_extents(summary, display.get_page_language())
 
 
 def _was_written_before_return(situation: Situation) -> bool:

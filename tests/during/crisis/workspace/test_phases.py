@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from boucle.after.lessons.debrief import report
 from boucle.during.crisis.models import LogEntry, Strike
 from boucle.during.crisis.phases.queries import describe_phase
 from boucle.during.crisis.reports.actions import drafts
@@ -97,3 +98,10 @@ def test_a_declared_phase_offers_to_tick_the_mayors_task(town):
         )
     town.record("communal")
     assert [each.title for each in Task.objects.exclude(evidence="")] == [titles[0]]
+
+
+def test_the_after_action_report_lists_the_lifting_among_the_decisions(town):
+    town.record("communal")
+    town.record("lifted", reason="Décrue")
+    [table] = report._build_decisions(town.room).blocks
+    assert [row[-1] for row in table.rows] == ["L’Ourthe déborde", "Décrue"]

@@ -1,6 +1,7 @@
 """Preset alert phrases in nine languages, so that no translator is needed (data/alert_words.json)."""
 
 import json
+import re
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from functools import cache
@@ -33,6 +34,9 @@ USUAL_STEPS = {
     **dict.fromkeys(("smoke", "fire", "gas", "industry", "transport", "nuclear"), "inside windows leave"),
 }
 NBSP = "\u00a0"
+SIDE = re.compile(r"\bcôté (?P<odd>im)?pair\b")
+CLOSED_RANGE = re.compile(r"\bdu (\d+) au (\d+)\b")
+OPEN_RANGE = re.compile(r"à partir du n°\s(\d+)")
 
 
 @cache
@@ -99,6 +103,14 @@ def list_response_types(codes: Iterable[str]) -> list[str]:
 
 def get_phrase(name: str, language: str) -> str:
     return str(load_phrases()["frame"][name][language])
+
+
+def translate_extents(places: str, language: str) -> str:
+    """Translate the sides and numbers of streets, which an area's rows hold in French. Ranges need no words."""
+    if language == DEFAULT_LANGUAGE:
+        return places
+    sided = SIDE.sub(lambda found: get_phrase("odd" if found["odd"] else "even", language), places)
+    return OPEN_RANGE.sub(r"\1-…", CLOSED_RANGE.sub(r"\1-\2", sided))
 
 
 def join_with_colon(label: str, detail: str, language: str) -> str:
