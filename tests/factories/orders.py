@@ -14,11 +14,9 @@ def find_alert(response):
     return PublicAlert.objects.get(pk=arguments["alert_id"]) if "alert_id" in arguments else response
 
 
-def draft_order(client, room, *, zone=None, route="give_order", **fields):
+def draft_order(client, room, *, zone=None, view="give_order", **fields):
     """A doubtful street is questioned on the next page, which gets the fields named `street_…`."""
-    url = (
-        reverse("crisis:change_order", args=[room.pk, zone.pk]) if zone else reverse(f"crisis:{route}", args=[room.pk])
-    )
+    url = reverse("crisis:change_order", args=[room.pk, zone.pk]) if zone else reverse(f"crisis:{view}", args=[room.pk])
     defaults = {} if zone else {"event": "fire", "to": "streets"}
     answers = {name: fields.pop(name) for name in list(fields) if name.startswith("street_")}
     return find_alert(submit_area(client, client.get(url), answers=answers, **defaults | fields))

@@ -304,7 +304,9 @@ class VoiceForm(SettingsForm):
     )
     voice_user = _build_line_field(gettext_lazy("Account SID, or SIP user name"))
     voice_key = SecretField(label=gettext_lazy("Auth token, or SIP password"))
-    voice_server = _build_line_field(gettext_lazy("SIP server"), "sip.example.org:5060")
+    voice_server = _build_line_field(
+        gettext_lazy("SIP server"), gettext_lazy("Such as sip.example.org:5060. Leave it empty for Twilio.")
+    )
     voice_countries = _build_line_field(
         gettext_lazy("Other countries to call"),
         gettext_lazy("Such as NL DE, for campers. The commune’s own is always called."),

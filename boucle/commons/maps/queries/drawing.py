@@ -65,7 +65,9 @@ class PlanMap:
         return STREETS_CREDIT in self.svg
 
 
-def draw_map(territory: Territory, zones: Sequence[Area], places: Sequence[Place]) -> PlanMap | None:
+def draw_map(
+    territory: Territory, zones: Sequence[Area], places: Sequence[Place], *, has_letters: bool = True
+) -> PlanMap | None:
     """Draw lettered zones and numbered (name, kind, point) places, or else the territory. None if it would be blank."""
     points = [point for _name, _kind, point in places]
     geometries = [zone.geometry for zone in zones]
@@ -82,7 +84,7 @@ def draw_map(territory: Territory, zones: Sequence[Area], places: Sequence[Place
     legend = [(each.letter, each.zone.name, each.zone.kind) for each in layers]
     visible = [each for each in layers if not each.shape.is_empty]
     shapes += [_draw_area(engine.format_area(each.shape, MAX_ZONE_LENGTH), each.colour) for each in visible]
-    marks = [Mark(each.letter, _find_own_point(each, visible), each.colour, 2) for each in visible]
+    marks = [Mark(each.letter, _find_own_point(each, visible), each.colour, 2) for each in visible if has_letters]
     for number, (place, point) in enumerate(zip(places, background.project_points(view, points), strict=True), 1):
         if view.contains(*point):
             marks.append(Mark(str(number), point, INK, MARK_SIZE))

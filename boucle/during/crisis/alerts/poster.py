@@ -10,6 +10,7 @@ from boucle.commons.maps.queries.drawing import draw_map
 from boucle.commons.maps.registry import Area
 from boucle.during.crisis.alerts import display, spoken
 from boucle.during.crisis.alerts.display import AlertText
+from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.instructions import areas
 from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.shelters.queries import list_available
@@ -34,6 +35,7 @@ def render_poster(alert: PublicAlert) -> bytes:
     content = {
         "place": main.speaker,
         "given": given,
+        "emergency": phrases.list_step_labels(["emergency"], main.language)[0],
         "main": _describe(main),
         "others": [_describe(each) for each in others if each.direction == "ltr"],
         "map": drawing,
@@ -49,7 +51,7 @@ def render_poster(alert: PublicAlert) -> bytes:
 def write_for_loudspeaker(text: AlertText) -> str:
     headline, places, *steps = spoken.list_sentences(text)
     short_places = places if len(places) <= MAX_SPOKEN_PLACES_LENGTH else ""
-    return sms.compose_message([text.exercise, text.speaker, headline, short_places, *steps])
+    return sms.compose_message([text.exercise, text.speaker, headline, short_places, *steps, text.description])
 
 
 def _describe(text: AlertText) -> dict[str, Any]:
@@ -77,8 +79,9 @@ def _draw(alert: PublicAlert) -> tuple[str, list[str]]:
     is_evacuation = alert.zone is not None and alert.zone.is_evacuation
     shelters = [each for each in list_available(alert.room) if is_evacuation and each.lat is not None]
     places = [(each.name, each.address, (each.lat or 0, each.lon or 0)) for each in shelters[:MAX_SHELTERS]]
-    drawn = draw_map(display.get_page_territory(alert), zones, places)
+    drawn = draw_map(display.get_page_territory(alert), zones, places, has_letters=False)
     if drawn is None:
         return "", []
     numbered = (each for each in drawn.legend if each[0].isdecimal())
-    return drawn.svg, [", ".join(filter(None, [f"{mark}. {name}", where])) for mark, name, where in numbered]
+    legend = [", ".join(filter(None, [f"{mark}. {name}", where])) for mark, name, where in numbered]
+    return drawn.svg, [_("In blue: the area concerned.")] * len(zones) + legend

@@ -32,7 +32,9 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Outline, Territory, Within
+from boucle.foundation.territories.queries import match_overlapping
 
+SAME_APPROVAL = timedelta(seconds=5)
 FEED_RETENTION = timedelta(days=7)  # how long an expired alert stays in the feed
 MAX_FEED_ENTRIES = 50
 MAX_SILENT = 5  # after more silent updates in a row, an expired alert's calls stay open until closing
@@ -294,8 +296,20 @@ def is_shown(alert: PublicAlert) -> bool:
 
 def is_printable(alert: PublicAlert) -> bool:
     """A poster stays up, so one that a later alert has replaced is not printed."""
-    is_latest_end = alert.type == CapMessageType.CANCEL and alert.sent_at is not None and not alert.has_expired
-    return is_shown(alert) or is_latest_end
+    if alert.type != CapMessageType.CANCEL or alert.sent_at is None:
+        return is_shown(alert)
+    return not (alert.has_expired or is_overtaken_end(alert))
+
+
+def is_overtaken_end(alert: PublicAlert) -> bool:
+    """Return whether an all-clear was followed by an order, which may hold its streets again."""
+    if alert.type != CapMessageType.CANCEL or alert.sent_at is None:
+        return False
+    near = Situation.objects.filter(match_overlapping(alert.room.situation.territory_id))
+    orders = Zone.objects.filter(room__situation__in=near, kind__in=ORDER_KINDS, ended_at=None)
+    # The streets that a return keeps get their own alert in the same approval.
+    later = PublicAlert.objects.filter(zone__in=orders, sent_at__gt=alert.sent_at + SAME_APPROVAL)
+    return later.exists()
 
 
 def find_reminder(alert: PublicAlert) -> LogEntry | None:

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from boucle.during.crisis.alerts import display, translations
+from boucle.during.crisis.alerts import display, initial_data, translations
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.engine.own_messages import OwnMessage
 from boucle.during.crisis.instructions.engine import Answer, Instruction, Order
@@ -148,10 +148,23 @@ def _read_words(order: Order, alert: PublicAlert | None, language: str) -> Words
         subject=_name_order(order, text.event, language),
         shelters=shelters,
         free=[*headline, *(each for each in steps if each not in (*standard, *shelters, *assembly))],
-        advice=[each for each in steps if each in standard and each != instruction],
-        description=text.description,
+        advice=[*_list_route(alert, language), *(each for each in steps if each in standard and each != instruction)],
+        description=initial_data.with_route({"description": text.description})["description"],
         assembly=assembly,
     )
+
+
+def _list_route(alert: PublicAlert, language: str) -> list[str]:
+    """Staff write it once, in the alert's main language."""
+    route = initial_data.with_route(alert.texts[0]).get("route")
+    return [_join(phrases.get_phrase("route", language), route, language)] if route else []
+
+
+def list_directions(alert: PublicAlert, language: str) -> list[str]:
+    """Return an order's assembly point and its route, as its messages give them."""
+    steps = translations.complete(alert, language)["steps"]
+    assembly = [each for each in steps if each.startswith(phrases.format_assembly_step("", language))]
+    return [*assembly, *_list_route(alert, language)]
 
 
 def _list_leading_steps(order: Order, language: str) -> list[str]:

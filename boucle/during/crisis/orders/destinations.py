@@ -1,15 +1,21 @@
 """Where evacuees may be sent, best first, with what staff must know of each place."""
 
+from collections.abc import Iterable
+
+from django.conf import settings
 from django.utils.translation import gettext as _
 
 from boucle.before.town.models import Refuge
+from boucle.during.crisis.alerts import queries as alerts_queries
+from boucle.during.crisis.alerts import wording
 from boucle.during.crisis.alerts.queries import find_order_alert
 from boucle.during.crisis.instructions import engine
 from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.instructions.engine import Instruction
-from boucle.during.crisis.models import Room, Shelter
+from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.exposure import HazardAreas, Place
+from boucle.foundation.core import sms
 
 
 def list_destinations(room: Room) -> dict[Shelter | Refuge, str]:
@@ -59,3 +65,14 @@ def _split_refuges(room: Room) -> tuple[list[Refuge], dict[Refuge, str]]:
 def _mark_exposed(room: Room, places: list[Place]) -> dict[Place, str]:
     hazards = HazardAreas(room)
     return {each: hazards.warn(each) for each in hazards.sort(places)}
+
+
+def list_directions(zones: Iterable[Zone | None]) -> list[str]:
+    """Return the assembly points and routes of these evacuations, each after its area if there are several."""
+    orders = [each for each in dict.fromkeys(zones) if each and each.is_evacuation and not each.ended_at]
+    found = []
+    for zone in orders:
+        alert = alerts_queries.find_order_alert(zone)
+        if lines := wording.list_directions(alert, settings.LANGUAGE_CODE) if alert else []:
+            found.append(sms.compose_message([zone.where if orders[1:] else "", *lines]))
+    return found

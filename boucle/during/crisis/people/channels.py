@@ -19,6 +19,7 @@ from boucle.during.crisis.alerts.wording import Wording
 from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.instructions.engine import NO_ORDER, Answer, Instruction
 from boucle.during.crisis.models import AlertCall, AlertSubscriber, PublicAlert, Shelter, Stay
+from boucle.during.crisis.orders import destinations
 from boucle.during.crisis.people.queries import select_alert_calls
 from boucle.during.crisis.shelters.queries import list_available, select_confined_cases
 from boucle.during.mutual_aid.models import Need
@@ -84,6 +85,7 @@ def describe_calls(case: Case, *, names_shelters: bool = False) -> dict[str, Any
         "awaits_alert": bool(calls),
         "order": order,
         "script_language": languages[0],
+        "directions": destinations.list_directions([order]),
         "own_language": languages[-1] if languages[-1] in phrases.load_phrases()["languages"] else languages[0],
         "order_shelters": sorted(list_available(order.room), key=lambda each: each != order.shelter) if order else [],
         "is_return_to_tell": is_return_to_tell and not has_words,

@@ -3,6 +3,7 @@
 from datetime import UTC, datetime, timedelta
 from functools import reduce
 from operator import or_
+from typing import Any
 
 from django.db.models import Case as Switch
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery, Value, When
@@ -10,11 +11,13 @@ from django.db.models.functions import Coalesce, Greatest
 
 from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
+from boucle.during.cases.enums import LIFTED
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import banner
 from boucle.during.crisis.alerts.queries import select_to_pass_on
 from boucle.during.crisis.alerts.subscribers.queries import select_waiting_calls
-from boucle.during.crisis.models import AlertCall, Room
+from boucle.during.crisis.enums import CapMessageType
+from boucle.during.crisis.models import AlertCall, PublicAlert, Room
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -89,15 +92,22 @@ def leave_out_ringing(cases: QuerySet[Case]) -> QuerySet[Case]:
 
 
 def rank_for_calls(cases: QuerySet[Case]) -> QuerySet[Case]:
-    """Among equally urgent cases, put first those whom the machine missed, then those whom no SMS reaches."""
+    """An order in force comes before the end of one. Then come those whom the machine missed, and landlines."""
     ranked = cases_queries.rank(cases)
+    is_good_news = Switch(When(Q(instruction__in=LIFTED) & ~Q(pk__in=_select_under_new_alert()), then=1), default=0)
+    order = [is_good_news, *ranked.query.order_by]
     if not voice_queries.has_provider():
-        return ranked
+        return ranked.order_by(*order)
     has_mobile = reduce(or_, (Q(phones__contains=each) for each in MOBILE_PREFIXES))
     by_phone = (Exists(_select_recent_calls()).desc(), Switch(When(has_mobile, then=1), default=0))
-    order = list(ranked.query.order_by)
     street_at = order.index("street")
     return _with_due_time(ranked).order_by(*order[:street_at], *by_phone, *order[street_at:])
+
+
+def _select_under_new_alert() -> QuerySet[Any]:
+    """Those who were let back home may since have been told to stay in."""
+    warnings = select_alert_calls().exclude(alert__type=CapMessageType.CANCEL)
+    return warnings.values_list(Coalesce("case__merged_into", "case"))
 
 
 def _select_recent_calls() -> QuerySet[Call]:
@@ -111,5 +121,7 @@ def _with_due_time(cases: QuerySet[Case]) -> QuerySet[Case]:
     own_alerts = AlertCall.objects.filter(Q(case=OuterRef("pk")) | Q(case__merged_into=OuterRef("pk")))
     last_alert = Subquery(own_alerts.exclude(due_since=None).order_by("-due_since").values("due_since")[:1])
     expired_at = Switch(When(expires_at__lte=clock.now(), then="expires_at"))
-    times = ("since", "zone__ended_at", last_alert, expired_at)
+    updates = PublicAlert.objects.filter(zone=OuterRef("zone"), is_silent=False).exclude(sent_at=None)
+    last_update = Subquery(updates.order_by("-sent_at").values("sent_at")[:1])
+    times = ("since", "zone__ended_at", last_alert, last_update, expired_at)
     return cases.alias(due_at=Greatest(*(Coalesce(each, Value(LONG_AGO)) for each in times)))

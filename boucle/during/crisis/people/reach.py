@@ -3,6 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from datetime import datetime
 from functools import cached_property
 from typing import NamedTuple
 
@@ -10,6 +11,7 @@ from django.db import models
 from django.db.models import QuerySet
 from django.utils.translation import pgettext_lazy
 
+from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
@@ -20,7 +22,7 @@ from boucle.during.crisis.orders.actions import residents
 from boucle.during.crisis.people.queries import RESIDENTS_PURPOSES
 from boucle.during.crisis.queries import is_exercise
 from boucle.foundation.sms.enums import Status
-from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.sms.models import IncomingSms, OutgoingSms
 from boucle.foundation.voice.enums import Outcome
 from boucle.foundation.voice.models import Call
 
@@ -50,6 +52,7 @@ CHANNELS: dict[str, Channel] = {
     **dict.fromkeys((StatusSource.SELF, StatusSource.SHELTER, StatusSource.STAFF), Channel.OTHER),
 }
 NO_PROOF = ("", CaseStatus.TO_WARN, CaseStatus.MISSING)
+LASTING = (*engine.GRAVITY, *engine.OUT)  # a new message does not undo these
 SMS_RESULTS: dict[str, Result] = {Status.QUEUED: Result.WAITING, Status.FAILED: Result.FAILED}
 UNMADE = (Outcome.BAD_NUMBER, Outcome.FAILED)
 
@@ -63,13 +66,17 @@ class Home:
     case_id: int = 0
     numbers: list[str] = field(default_factory=list)
     is_named: bool = False
+    asked_at: datetime | None = None  # when it last had something new to hear, if after the order
     results: dict[Channel, Result] = field(default_factory=dict)
 
     @property
     def has_answered(self) -> bool:
         return Result.HEARD in self.results.values()
 
-    def note(self, channel: Channel, result: Result) -> None:
+    def note(self, channel: Channel, result: Result, at: datetime | None = None) -> None:
+        """What happened `at` an earlier time was about an earlier message, and does not count."""
+        if at and self.asked_at and at < self.asked_at:
+            return
         self.results[channel] = min(result, self.results.get(channel, result), key=list(Result).index)
 
 
@@ -133,45 +140,56 @@ class Reach:
 
     def _iter_evacuated(self) -> Iterator[Home]:
         cases = cases_queries.select_cases(self.situation).filter(zone=self.zone).order_by()
-        for pk, street, door, kind, numbers in cases.values_list("pk", "street", "door", "kind", "phones"):
-            yield Home(street, door, pk, numbers.splitlines(), is_named=kind != CaseKind.ADDRESS)
+        columns = ("pk", "street", "door", "kind", "phones", "since")
+        for pk, street, door, kind, numbers, since in cases.values_list(*columns):
+            yield Home(street, door, pk, numbers.splitlines(), kind != CaseKind.ADDRESS, since)
 
     def _iter_subscribed(self) -> Iterator[Home]:
         """Other orders put on the list of people only those whom somebody must phone."""
         impact = Impact(self.zone)
         yield from (Home(each.street, each.house_key) for each in impact.list_houses())
         rows = cases_queries.select_all(self.situation).exclude(subscriber_id=None)
-        listed = {each.subscriber_id: each.root_id for each in rows.only("subscriber_id", "merged_into")}
+        listed = {
+            each.subscriber_id: (each.root_id, each.since)
+            for each in rows.only("subscriber_id", "merged_into", "since")
+        }
         subscribers = impact.select_subscribers().filter(channel__in=residents.BY_PHONE)
         for each in () if is_exercise(self.zone.room) else subscribers:
             if impact.judge_subscriber(each) is not False:
                 home = each.location
                 street = home.street if home.house_key else ""
-                yield Home(street, home.house_key, listed.get(each.pk, 0), [each.destination], is_named=True)
+                pk, since = listed.get(each.pk, (0, None))
+                yield Home(street, home.house_key, pk, [each.destination], is_named=True, asked_at=since)
 
     def _note_sms(self, homes: Iterable[Home]) -> None:
         alerts = PublicAlert.objects.filter(zone=self.zone).values_list("pk", flat=True)
         sent = OutgoingSms.objects.filter(batch__in=list(map(deliveries.get_batch, alerts))).order_by("pk")
         statuses = dict(sent.values_list("number", "status"))
+        received = IncomingSms.objects.filter(received_at__gte=self.zone.created_at).order_by("pk")
+        replies = dict(received.values_list("number", "received_at"))
         for home in homes:
-            for number in statuses.keys() & home.numbers if home.numbers else ():
-                home.note(Channel.SMS, SMS_RESULTS.get(statuses[number], Result.SILENT))
+            for number in home.numbers:
+                if number in statuses:
+                    home.note(Channel.SMS, SMS_RESULTS.get(statuses[number], Result.SILENT))
+                if number in statuses and number in replies:  # whatever its words
+                    home.note(Channel.SMS, Result.HEARD, replies[number])
 
     def _note_calls(self, by_case: dict[int, Home]) -> None:
         made = Call.objects.filter(purpose__in=RESIDENTS_PURPOSES, created_at__gte=self.zone.created_at)
         made = made.filter(reference__in=self._select_rows().values("pk")).exclude(placed_at=None)
         roots = dict(self._select_rows().exclude(merged_into=None).values_list("pk", "merged_into"))
-        for pk, key, outcome in made.values_list("reference", "key", "outcome"):
+        for pk, key, outcome, at in made.values_list("reference", "key", "outcome", "created_at"):
             if home := by_case.get(roots.get(pk) or pk):
-                home.note(Channel.VOICE, _read_call(key, outcome))
+                home.note(Channel.VOICE, _read_call(key, outcome), at)
 
     def _note_news(self, by_case: dict[int, Home]) -> None:
         updates = StatusUpdate.objects.filter(case__in=self._select_rows(), at__gte=self.zone.created_at)
-        columns = ("case", "case__merged_into", "source", "status", "is_unanswered")
-        for pk, root, source, status, is_unanswered in updates.filter(source__in=CHANNELS).values_list(*columns):
+        columns = ("case", "case__merged_into", "source", "status", "is_unanswered", "at")
+        for pk, root, source, status, is_unanswered, at in updates.filter(source__in=CHANNELS).values_list(*columns):
             home = by_case.get(root or pk)
             if home and (is_unanswered or status not in NO_PROOF):
-                home.note(CHANNELS[source], Result.SILENT if is_unanswered else Result.HEARD)
+                result = Result.SILENT if is_unanswered else Result.HEARD
+                home.note(CHANNELS[source], result, None if status in LASTING else at)
 
     def _select_rows(self) -> QuerySet[Case]:
         return Case.objects.filter(pk__in=cases_queries.select_all(self.situation).values("pk"))

@@ -128,7 +128,7 @@ def test_an_order_to_stay_in_spares_the_evacuated_and_sends_no_team(crew, mayor,
 
 def test_an_alert_that_says_to_leave_is_an_order_and_lifting_it_is_the_return(crew, mayor):
     fields = {"event": "fire", "steps": "Évacuez maintenant.", "streets": COURT}
-    alert = approve(mayor, draft_order(mayor, crew.room, route="write_alert", **fields))
+    alert = approve(mayor, draft_order(mayor, crew.room, view="write_alert", **fields))
     assert find(crew, "Aimé").zone == alert.zone
     lift = mayor.get(f"{reverse('crisis:write_alert', args=[crew.room.pk])}?after={alert.pk}&end")
     assert lift.url == reverse("crisis:end_order", args=[crew.room.pk, alert.zone_id])

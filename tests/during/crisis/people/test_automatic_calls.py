@@ -21,8 +21,10 @@ from tests.before.plans.village_helpers import read_pdf
 from tests.during.crisis.alerts.subscribers.helpers import subscribe, work
 from tests.factories import accounts, addresses, orders, rooms
 from tests.factories.lesson_pages import client_for
+from tests.foundation.sms.helpers import reply
 from tests.html_forms import submit
 from tests.roles import read_main
+from tests.sweeps import channels
 
 pytestmark = [pytest.mark.django_db, pytest.mark.essential]
 MOBILE, LANDLINE, DUTCH_SPEAKER = "+33639980201", "+33465710202", "+33465710203"
@@ -238,3 +240,44 @@ def test_an_alert_prints_on_one_page_however_long_and_not_once_replaced(town):
     assert all(each in page for each in ("Rue Verte", "numéro 3", "Verlaat meteen", "haut-parleur"))
     orders.order_return(town.mayor, zone)
     assert town.mayor.get(url).status_code == 404
+
+
+def test_every_channel_gives_the_orders_assembly_point_and_route(town, twilio, gateway):
+    zone = town.order(assembly_point="Parking du collège", route="pas par le pont")
+    url = town.url("reach", zone.pk)
+    submit(town.mayor, url, url)
+    team = Team.objects.get()
+    [poster] = read_pdf(town.mayor.get(town.url("alert_poster", PublicAlert.objects.get().pk)))
+    said = {
+        "call": twilio.ring()[DUTCH_SPEAKER].listen(),
+        "SMS": dict(gateway.sent)[MOBILE],
+        "script": channels.get_script(town.mayor, get_case(LANDLINE)),
+        "team": Client().get(team.path).text,
+        "sheet": town.mayor.get(town.url("team_sheet", team.pk)).text,
+        "loudspeaker": poster.partition("haut-parleur")[2],
+    }
+    assert [name for name, text in said.items() if not ("Parking du coll" in text and "pas par le pont" in text)] == []
+    assert [name for name, text in said.items() if "chez des proches" in text] == []
+
+
+def test_an_answer_to_an_earlier_message_does_not_count_and_any_reply_by_sms_does(town, twilio):
+    zone = town.order(assembly_point="Parking du collège")
+    for call in twilio.ring().values():
+        call.listen("1" if call.number == LANDLINE else "")
+    orders.give_order(town.mayor, town.room, zone=zone, assembly_point="Gare")
+    work()
+    assert Reach(zone).answered_count == 0
+    assert "Gare" in twilio.ring()[MOBILE].listen()
+    reply("Bien reçu, je suis sourde et je pars chez ma sœur", MOBILE)
+    assert Reach(zone).table[0] == ("SMS", [1, 0, 0, 0])
+
+
+def test_a_new_order_is_phoned_before_an_all_clear_which_is_no_longer_printed(town):
+    subscribe(town.crew, "+33465710209", AlertChannel.CALL, name="Al Dumont", address="1 Rue Verte")
+    end = orders.order_return(town.mayor, town.order("Rue Basse\nRue Verte"))
+    work()
+    assert town.mayor.get(town.url("alert_poster", end.pk)).status_code == 200
+    with later(minutes=1):
+        town.order("Rue Verte")
+        assert town.call_next() == "+33465710209"
+        assert town.mayor.get(town.url("alert_poster", end.pk)).status_code == 404

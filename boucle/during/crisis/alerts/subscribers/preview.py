@@ -15,11 +15,14 @@ from boucle.during.crisis.alerts.subscribers import recipients
 from boucle.during.crisis.alerts.subscribers.audience import Audience
 from boucle.during.crisis.alerts.subscribers.households import Households, Sending
 from boucle.during.crisis.alerts.subscribers.recipients import Callees, Recipient
-from boucle.during.crisis.enums import AlertChannel, ZoneKind
+from boucle.during.crisis.enums import AlertChannel, CapMessageType, ZoneKind
 from boucle.during.crisis.instructions.engine import Answer, Instruction
 from boucle.during.crisis.instructions.queries import decide_case
+from boucle.during.crisis.maps.drafts import build_zone
+from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import PublicAlert
-from boucle.foundation.core import formatting, sms
+from boucle.during.mutual_aid.models import RegisteredPerson
+from boucle.foundation.core import formatting, phones, sms
 from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.sms import backends as sms_backends
 from boucle.foundation.sms import queries as sms_queries
@@ -116,10 +119,25 @@ def write_spoken_example(alert: PublicAlert) -> str:
 
 
 def _count_calls(preview: Preview, alert: PublicAlert) -> int:
-    """An evacuation and its end are also phoned to mobiles, until they answer."""
+    """An evacuation and its end are also phoned to mobiles, to the register's landlines and to sites."""
     proposal = proposals.get_proposal(alert)
-    rings_mobiles = proposal is not None and proposal.kind == ZoneKind.EVACUATED
-    return preview.channels[AlertChannel.CALL] + preview.channels[AlertChannel.SMS] * rings_mobiles
+    if proposal is None or proposal.kind != ZoneKind.EVACUATED:
+        return preview.channels[AlertChannel.CALL]
+    is_end = alert.type == CapMessageType.CANCEL
+    zone = (
+        alert.zone
+        if is_end and alert.zone
+        else build_zone(alert.room, proposals.build_zone_draft(alert, proposal.kind))
+    )
+    impact = Impact(zone)
+    people = [*impact.people.inside, *impact.people.unlocated]
+    untexted = [each for each in people if each.phones and not _is_texted(each)]
+    sites = [each for each in (*impact.sites.inside, *impact.sites.unlocated) if each.contact and each.contact.phone]
+    return preview.channels[AlertChannel.CALL] + preview.channels[AlertChannel.SMS] + len(untexted) + len(sites)
+
+
+def _is_texted(person: RegisteredPerson) -> bool:
+    return sms_queries.has_gateway() and any(phones.is_mobile(each, person.territory.country) for each in person.phones)
 
 
 def _count_audience(preview: Preview, audience: Audience, skipped: set[str]) -> None:

@@ -97,6 +97,7 @@ def alert_detail(request: HttpRequest, ctx: RoomContext, alert_id: int) -> HttpR
         "versions": display.build_previews(alert),
         "is_in_force": queries.is_in_force(alert),
         "is_printable": queries.is_printable(alert),
+        "is_overtaken": queries.is_overtaken_end(alert),
         "is_mine": alert.written_by_id == ctx.user.pk,
         "alerting": ctx.room.situation.territory.national.alerting,
         "denials": {} if alert.sent_at else contradictions.list_alert_denials(alert),

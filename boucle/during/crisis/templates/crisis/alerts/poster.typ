@@ -22,6 +22,7 @@
     #text(weight: "bold", size: 1.3em, content.place) #h(1fr) #text(size: 0.65em, content.given)
   ])
   version(content.main, lead: 1.6em)
+  if content.emergency not in content.main.steps { par(text(fill: red, size: 0.8em, strong(content.emergency))) }
   set text(size: calc.max(0.58 * size, calc.min(size, 7.5pt)))
   if content.map != "" {
     grid(columns: (auto, 1fr), gutter: 1em,
