@@ -1,5 +1,6 @@
 """A team's doors, each with the people who live there and the emergencies that were reported at its address."""
 
+import re
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -18,11 +19,13 @@ from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message
 from boucle.during.crisis.people.display import UNANSWERED, Row, get_label
 from boucle.during.mutual_aid.models import Need
+from boucle.foundation.core.text import fold
 from boucle.foundation.personal_data.engine import MASK
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import display
 
 STATUSES = CaseStatus.values  # gravest first
+DEAFNESS = re.compile(r"\b(sourde?s?|surdite|malentendante?s?|deaf|doof|slechthorend|gehorlos|schwerhorig)\b")
 MAX_TEXTS, MAX_TEXT_LENGTH = 3, 300
 USUAL_MARKS = ("left", "warned", UNANSWERED)
 RARE_MARKS = ("transport", "refuses", "help")
@@ -77,6 +80,11 @@ class Door:
             return str(case.location.line)
         name = _name_with_unit(self.household) if self.household else case.name
         return ", ".join(filter(None, [case.full_address or case.street, name]))
+
+    @property
+    def may_not_hear(self) -> bool:
+        """Teams get this much of the remarks, or they would knock and leave."""
+        return any(DEAFNESS.search(fold(each.remarks)) for each in self.cases if each.remarks)
 
     @property
     def flat_title(self) -> str:

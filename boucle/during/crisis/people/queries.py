@@ -11,12 +11,12 @@ from django.db.models.functions import Coalesce, Greatest
 
 from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
-from boucle.during.cases.enums import LIFTED
+from boucle.during.cases.enums import LIFTED, CaseStatus
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import banner
 from boucle.during.crisis.alerts.queries import select_to_pass_on
 from boucle.during.crisis.alerts.subscribers.queries import select_waiting_calls
-from boucle.during.crisis.enums import CapMessageType
+from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType, ZoneKind
 from boucle.during.crisis.models import AlertCall, PublicAlert, Room
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
@@ -77,7 +77,9 @@ def select_to_ring(room: Room) -> QuerySet[Case]:
     is_free = Q(taken_until=None) | Q(taken_until__lte=clock.now())
     waiting = select_to_phone(situation).filter(is_free, situation=situation)
     if not room.has_automatic_rounds:
-        waiting = waiting.filter(~Q(instruction="") | match_awaiting_alert(situation))
+        has_order = room.zones.filter(kind__in=ORDER_KINDS, ended_at=None).exists()
+        may_be_under_order = Q(contact__isnull=False, status=CaseStatus.TO_WARN) if has_order else Q(pk__in=[])
+        waiting = waiting.filter(~Q(instruction="") | match_awaiting_alert(situation) | may_be_under_order)
     tried = _select_recent_calls().exclude(outcome=Outcome.CANCELLED, key="")
     tried = tried.filter(Q(problem="") | Q(ended_at__gt=clock.now() - RETRY_AFTER_PROBLEM))
     return rank_for_calls(_with_due_time(waiting).filter(~Exists(tried)))
@@ -121,7 +123,11 @@ def _with_due_time(cases: QuerySet[Case]) -> QuerySet[Case]:
     own_alerts = AlertCall.objects.filter(Q(case=OuterRef("pk")) | Q(case__merged_into=OuterRef("pk")))
     last_alert = Subquery(own_alerts.exclude(due_since=None).order_by("-due_since").values("due_since")[:1])
     expired_at = Switch(When(expires_at__lte=clock.now(), then="expires_at"))
-    updates = PublicAlert.objects.filter(zone=OuterRef("zone"), is_silent=False).exclude(sent_at=None)
-    last_update = Subquery(updates.order_by("-sent_at").values("sent_at")[:1])
+    orders = PublicAlert.objects.filter(is_silent=False, zone__isnull=False).exclude(sent_at=None).order_by("-sent_at")
+    own_update = Subquery(orders.filter(zone=OuterRef("zone")).values("sent_at")[:1])
+    # Only an evacuation links its cases. Any other order may hold somebody of the register.
+    others = orders.filter(room=OuterRef("situation")).exclude(zone__kind=ZoneKind.EVACUATED)
+    is_registered = When(contact__isnull=False, zone=None, then=Subquery(others.values("sent_at")[:1]))
+    last_update = Switch(is_registered, default=own_update)
     times = ("since", "zone__ended_at", last_alert, last_update, expired_at)
     return cases.alias(due_at=Greatest(*(Coalesce(each, Value(LONG_AGO)) for each in times)))

@@ -16,11 +16,13 @@ from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.alerts.subscribers import deliveries
+from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.maps.impact import Impact
 from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.during.crisis.orders.actions import residents
 from boucle.during.crisis.people.queries import RESIDENTS_PURPOSES
 from boucle.during.crisis.queries import is_exercise
+from boucle.foundation.core import clock
 from boucle.foundation.sms.enums import Status
 from boucle.foundation.sms.models import IncomingSms, OutgoingSms
 from boucle.foundation.voice.enums import Outcome
@@ -92,11 +94,13 @@ class Reach:
     def __init__(self, zone: Zone) -> None:
         self.zone = zone
         self.situation = zone.room.situation
+        self.period = (zone.created_at, zone.ended_at or clock.now())  # later messages are about its end
 
     @cached_property
     def homes(self) -> list[Home]:
         homes = list(self._iter_evacuated() if self.zone.is_evacuation else self._iter_subscribed())
         by_case = {each.case_id: each for each in homes if each.case_id}
+        homes = [each for each in homes if by_case.get(each.case_id, each) is each]  # two lists may have one person
         self._note_sms(homes)
         self._note_calls(by_case)
         self._note_news(by_case)
@@ -148,6 +152,7 @@ class Reach:
         """Other orders put on the list of people only those whom somebody must phone."""
         impact = Impact(self.zone)
         yield from (Home(each.street, each.house_key) for each in impact.list_houses())
+        yield from self._iter_registered(impact)
         rows = cases_queries.select_all(self.situation).exclude(subscriber_id=None)
         listed = {
             each.subscriber_id: (each.root_id, each.since)
@@ -161,11 +166,21 @@ class Reach:
                 pk, since = listed.get(each.pk, (0, None))
                 yield Home(street, home.house_key, pk, [each.destination], is_named=True, asked_at=since)
 
+    def _iter_registered(self, impact: Impact) -> Iterator[Home]:
+        listed = {each.contact_id: each for each in cases_queries.select_registered(self.situation)}
+        for draft, _cannot_leave in residents.iter_people(impact, impact.select_near_people()):
+            row = listed.get(draft.contact_id, draft)
+            home = draft.location
+            street = home.street if home.house_key else ""
+            yield Home(street, home.house_key, row.root_id or 0, draft.phones.splitlines(), is_named=True)
+
     def _note_sms(self, homes: Iterable[Home]) -> None:
-        alerts = PublicAlert.objects.filter(zone=self.zone).values_list("pk", flat=True)
+        alerts = (
+            PublicAlert.objects.filter(zone=self.zone).exclude(type=CapMessageType.CANCEL).values_list("pk", flat=True)
+        )
         sent = OutgoingSms.objects.filter(batch__in=list(map(deliveries.get_batch, alerts))).order_by("pk")
         statuses = dict(sent.values_list("number", "status"))
-        received = IncomingSms.objects.filter(received_at__gte=self.zone.created_at).order_by("pk")
+        received = IncomingSms.objects.filter(received_at__range=self.period).order_by("pk")
         replies = dict(received.values_list("number", "received_at"))
         for home in homes:
             for number in home.numbers:
@@ -175,7 +190,7 @@ class Reach:
                     home.note(Channel.SMS, Result.HEARD, replies[number])
 
     def _note_calls(self, by_case: dict[int, Home]) -> None:
-        made = Call.objects.filter(purpose__in=RESIDENTS_PURPOSES, created_at__gte=self.zone.created_at)
+        made = Call.objects.filter(purpose__in=RESIDENTS_PURPOSES, created_at__range=self.period)
         made = made.filter(reference__in=self._select_rows().values("pk")).exclude(placed_at=None)
         roots = dict(self._select_rows().exclude(merged_into=None).values_list("pk", "merged_into"))
         for pk, key, outcome, at in made.values_list("reference", "key", "outcome", "created_at"):
@@ -183,7 +198,7 @@ class Reach:
                 home.note(Channel.VOICE, _read_call(key, outcome), at)
 
     def _note_news(self, by_case: dict[int, Home]) -> None:
-        updates = StatusUpdate.objects.filter(case__in=self._select_rows(), at__gte=self.zone.created_at)
+        updates = StatusUpdate.objects.filter(case__in=self._select_rows(), at__range=self.period)
         columns = ("case", "case__merged_into", "source", "status", "is_unanswered", "at")
         for pk, root, source, status, is_unanswered, at in updates.filter(source__in=CHANNELS).values_list(*columns):
             home = by_case.get(root or pk)

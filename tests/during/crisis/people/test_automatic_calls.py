@@ -19,6 +19,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.voice.models import Call
 from tests.before.plans.village_helpers import read_pdf
 from tests.during.crisis.alerts.subscribers.helpers import subscribe, work
+from tests.during.crisis.people.live_list_helpers import register
 from tests.factories import accounts, addresses, orders, rooms
 from tests.factories.lesson_pages import client_for
 from tests.foundation.sms.helpers import reply
@@ -281,3 +282,34 @@ def test_a_new_order_is_phoned_before_an_all_clear_which_is_no_longer_printed(to
         town.order("Rue Verte")
         assert town.call_next() == "+33465710209"
         assert town.mayor.get(town.url("alert_poster", end.pk)).status_code == 404
+
+
+def test_an_order_to_stay_in_is_phoned_to_the_register_and_counts_it(town, twilio):
+    register(town.crew, ("Louis Roy", "4 Rue Basse", ("0465710204",)), ("Ada Blanc", "1 Rue Verte", ("0465710205",)))
+    zone = town.order(kind="confined")
+    rung = twilio.ring()
+    assert set(rung) == {LANDLINE, DUTCH_SPEAKER, "+33465710204"}
+    rung["+33465710204"].listen("1")
+    reach = Reach(zone)
+    assert (reach.answered_count, reach.silent_count, reach.without_number_count) == (1, 3, 0)
+
+
+def test_the_end_of_an_order_does_not_rewrite_whom_it_reached(town, twilio):
+    zone = town.order()
+    for call in twilio.ring().values():
+        call.listen()
+    before = Reach(zone).table
+    orders.order_return(town.mayor, zone)
+    work()
+    twilio.ring()[LANDLINE].listen("1")
+    zone.refresh_from_db()
+    assert Reach(zone).table == before
+
+
+def test_a_team_is_told_who_may_not_hear_a_knock_and_nothing_else_of_the_remarks(town):
+    register(town.crew, ("Paul Roy", "4 Rue Basse", (), "sourd, diabétique"))
+    url = town.url("reach", town.order().pk)
+    submit(town.mayor, url, url)
+    team = Team.objects.get()
+    for page in Client().get(team.path), town.mayor.get(town.url("team_sheet", team.pk)):
+        assert page.text.count("ne pas entendre frapper") == 1 and "diab" not in page.text

@@ -119,9 +119,9 @@ def write_spoken_example(alert: PublicAlert) -> str:
 
 
 def _count_calls(preview: Preview, alert: PublicAlert) -> int:
-    """An evacuation and its end are also phoned to mobiles, to the register's landlines and to sites."""
+    """An order is also phoned to the register's people. An evacuation and its end, to mobiles and sites too."""
     proposal = proposals.get_proposal(alert)
-    if proposal is None or proposal.kind != ZoneKind.EVACUATED:
+    if proposal is None:
         return preview.channels[AlertChannel.CALL]
     is_end = alert.type == CapMessageType.CANCEL
     zone = (
@@ -131,6 +131,8 @@ def _count_calls(preview: Preview, alert: PublicAlert) -> int:
     )
     impact = Impact(zone)
     people = [*impact.people.inside, *impact.people.unlocated]
+    if proposal.kind != ZoneKind.EVACUATED:
+        return preview.channels[AlertChannel.CALL] + sum(bool(each.phones) and not is_end for each in people)
     untexted = [each for each in people if each.phones and not _is_texted(each)]
     sites = [each for each in (*impact.sites.inside, *impact.sites.unlocated) if each.contact and each.contact.phone]
     return preview.channels[AlertChannel.CALL] + preview.channels[AlertChannel.SMS] + len(untexted) + len(sites)
