@@ -40,5 +40,5 @@ def test_only_the_questions_of_the_first_answer_are_shown_without_javascript(bro
             ] == expected
         assert page.evaluate("document.documentElement.scrollWidth") == phone["width"]
         page.get_by_label("À quelle adresse").fill(INSIDE)
-        page.get_by_role("button", name="Envoyer à la mairie").click()
+        page.get_by_role("button", name="Envoyer à la commune").click()
         expect(page.get_by_text("Cette adresse est dans la zone à évacuer")).to_be_visible()

@@ -97,7 +97,8 @@ def test_every_kind_of_unknown_link_may_be_lost(crew, client):
     silent = []
     for route in routes.iter_routes():
         if route.access == Access.LINK and not route.name.startswith(NO_REQUEST):
-            page = client.get("/" + re.sub(r"<.*?>", "987654", route.path), follow=True)
+            path = re.sub("<uuid:.*?>", str(uuid4()), route.path)
+            page = client.get("/" + re.sub(r"<.*?>", "987654", path), follow=True)
             if page.status_code != 405 and MAY_BE_LOST not in page.text:
                 silent.append((route.name, page.status_code))
     assert silent == []

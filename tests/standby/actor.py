@@ -445,7 +445,8 @@ class Actor:
 
     def count_unsent(self):
         dispatches = stored_labels.get_model("watch.AlertDispatch").objects.filter(finished_at=None)
-        return dispatches.count() + OutgoingSms.objects.filter(batch__startswith="alert", status="queued").count()
+        own = OutgoingSms.objects.exclude(next_at=None)  # an exchange may copy those that the other side is sending
+        return dispatches.count() + own.filter(batch__startswith="alert", status="queued").count()
 
     def receive_on_full_disk(self, file):
         """Return the error. SQLite is given no room to grow; PostgreSQL raises what it does when its disk is full."""

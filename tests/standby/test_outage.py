@@ -213,6 +213,8 @@ def check_exchanges(town):
     [signal] = site.call("select", "watch.Message", "signal", call)
     line = max(laptop.call("select", "watch.LogEntry", "number", {"room": town.room}))
     town.press("sign_in", member=str(town.mayor))
+    alert = max(laptop.call("select", "watch.PublicAlert", "pk", {"room": town.room}))
+    assert laptop.request(f"/room/{town.room}/alerts/{alert}/poster.pdf").data.startswith(b"%PDF")
     path = f"/room/{town.room}/signals/{signal}/"
     form = dict(re.findall(r'name="(exchange_key|last_message)" value="([^"]+)"', laptop.read(path)))
     assert "Linked to the site" in town.exchange("sign_report", "check_in")

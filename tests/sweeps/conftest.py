@@ -17,8 +17,8 @@ def crawl(request, demo, db, tmp_path_factory, settings):
     with databases.locked(f"crawl-{saved.parent.name}"):
         if not saved.exists():
             saved.touch()  # a crawl that fails is not run again for each test
-            with gateways.serve() as gateway:  # pages offer more once the site can send SMS
-                settings.BOUCLE = settings.BOUCLE | gateway.settings
+            with gateways.serve() as gateway:  # pages offer more once the site can send SMS and make calls
+                settings.BOUCLE = settings.BOUCLE | gateway.settings | {"VOICE_BACKEND": "mailbox"}
                 saved.write_bytes(pickle.dumps(Crawl().run(scene.build())))
     assert saved.stat().st_size, "The crawl failed: see the first error."
     return pickle.loads(saved.read_bytes())

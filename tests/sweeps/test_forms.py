@@ -7,7 +7,7 @@ NOT_FROM_A_PAGE = {
     "other programs call it": """
         crisis:neighbour_inbox sms:webhook standby:api opendata:not_found opendata:api-1:api-root opendata:api-1:fiche
         opendata:api-1:fiches opendata:api-1:find opendata:api-1:follow opendata:api-1:propose opendata:api-1:revise
-        opendata:api-1:themes opendata:api-1:verify opendata:api-1:withdraw
+        opendata:api-1:themes opendata:api-1:verify opendata:api-1:withdraw voice:webhook
     """,
     "a page's script calls it": """
         crisis:hosted_shelter_offers crisis:offers crisis:shelter_offers crisis:sync_entries initiatives:similar

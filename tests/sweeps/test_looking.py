@@ -64,6 +64,7 @@ UNOPENED = {
     "it needs a worker, backups or a setting": "server:metrics server:ready site:backup opendata:import_report",
     "it needs downloaded street outlines": "crisis:street_lines territories:street_tile",
     "it needs a secret that only a program has": "opendata:api-1:follow sms:webhook",
+    "it needs a speech program: foundation/voice/sip_story.py": "crisis:alert_audio",
     "it only answers 404": "opendata:api-1:api-root opendata:not_found",
     "another route has its path, and answers the GET": """
         account_set_password opendata:api-1:propose opendata:api-1:revise opendata:api-1:withdraw

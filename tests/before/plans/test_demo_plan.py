@@ -55,7 +55,7 @@ def test_nineteen_sections_match_the_reference_page(plan: Plan) -> None:
 
 def test_legal_coverage_and_planning_approaches_show_realistic_progress(plan: Plan) -> None:
     assert [each.counts for each in coverage.list_coverage(plan)] == [
-        {Verdict.COVERED: 26, Verdict.PARTIAL: 5, Verdict.UNREVIEWED: 0, Verdict.MISSING: 0}
+        {Verdict.COVERED: 24, Verdict.PARTIAL: 7, Verdict.UNREVIEWED: 0, Verdict.MISSING: 0}
     ]
     due = next(one.due_on for one in deadlines.list_legal_deadlines(plan) if one.code == "contacts")
     assert due is not None

@@ -126,7 +126,7 @@ def test_a_drafted_scenario_gives_tasks_that_the_workspace_recognises(pcs: Plan)
     )
     titles = Task.objects.filter(situation=activation.situation).values_list("title", flat=True)
     acts = Counter(act for act in teams_engine.Act for title in titles if teams_engine.matches(act, title))
-    assert acts == dict.fromkeys(teams_engine.Act, 1)
+    assert acts == dict.fromkeys(set(teams_engine.Act) - {teams_engine.Act.PHASE}, 1)  # only Belgium has phases
     assert {trigger.phenomenon for trigger in activation.scenario.triggers.all()} == {"rain", "flood"}
     assert activation.recipients.get(contact__name="Anne Roy").roles == ["Maire", "Soutien à la population"]
 
@@ -163,6 +163,7 @@ def test_a_reviewed_belgian_draft_lacks_only_what_was_skipped(pgui: Plan) -> Non
         "contacts-operational",
         "contacts-authorities",
         "contacts-specialists",
+        "contacts-information",
         "risks-analysis",
         "risks-special",
     ]

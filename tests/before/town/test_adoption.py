@@ -89,7 +89,7 @@ def test_the_command_post_is_an_exposed_place_and_the_call_out_names_it(village)
     )
     assert get(village.plan, "adopt/").context["gaps"][0].title.endswith("Mairie")
     mayor = plan_active.activation(village.plan.scenarios.first()).recipients.get(function="Maire")
-    assert "Mairie (dans la zone «\u00a0Crue" in call_out._format_call(mayor, None)
+    assert "Mairie (dans la zone «\u00a0Crue" in call_out.format_call(mayor, None)
 
 
 def test_a_step_edits_the_list_and_may_be_sent_twice(village):

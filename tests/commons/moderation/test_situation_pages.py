@@ -179,7 +179,7 @@ def test_the_public_page_shows_instructions_and_available_fiches(place: Territor
     text = page.content.decode()
     assert "1 listing" in text
     assert page.status_code == 200
-    assert made.instructions[0] in text
+    assert "Do not take the lift." in text
     assert row.title in text
     assert hidden.title not in text
     assert 'class="ribbon"' not in text

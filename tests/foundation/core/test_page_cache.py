@@ -152,7 +152,8 @@ def test_each_language_has_its_page_by_cookie_and_by_browser(site: page_cache.Pa
     assert b" fr " in french.body
     assert b" en " in english.body
     assert b" en " in chosen.body
-    assert RecordedResponse(site, f"/plain/{place.slug}").body == french.body
+    assert RecordedResponse(site, f"/plain/{place.slug}", ACCEPT_LANGUAGE="fr-BE").body == french.body
+    assert b" fr " in RecordedResponse(site, f"/plain/{place.slug}").body
 
 
 def test_who_has_a_session_or_a_message_gets_a_page_of_their_own(site: page_cache.PageCache, place: Territory) -> None:

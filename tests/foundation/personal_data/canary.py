@@ -40,6 +40,9 @@ from boucle.foundation.lifecycle.enums import Purpose, State
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.sms.models import IncomingSms, OutgoingSms
 from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.voice.actions import calls as voice_calls
+from boucle.foundation.voice.enums import Purpose as CallPurpose
+from boucle.foundation.voice.registry import Draft as CallDraft
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.surveys import actions as surveys_actions
 from boucle.together.directory.mapping import actions as mapping_actions
@@ -139,6 +142,8 @@ def live_through_a_crisis(crew):
     OutgoingSms.objects.create(
         territory=here, batch="b", segments=1, priority=1, number=E164, text=NAME, created_at=now, expires_at=now
     )
+    spoken = {"number": E164, "language": "fr", "text": NAME}
+    voice_calls.queue_call(CallDraft(dedupe="canary", purpose=CallPurpose.TEST, territory=here, **spoken))
     IncomingSms.objects.create(number=E164, text="Mon perroquet va bien", received_at=now)
     jobs.process_outbox()
     started = recovery.start(room.situation, user)

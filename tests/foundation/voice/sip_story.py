@@ -58,6 +58,8 @@ def give_order(languages):
 
 def test_a_phone_hears_its_order_and_presses_2_and_the_room_shows_the_emergency(db, dialer, tmp_path):
     mayor, zone = give_order({FRENCH: "fr", GERMAN: "de", UNKNOWN: "fr"})
+    played = mayor.get(reverse("crisis:alert_audio", args=[zone.room_id, zone.room.alerts.get().pk]))
+    assert b"".join(played.streaming_content).startswith(b"RIFF")
     with run_phones(tmp_path, [FRENCH, GERMAN]) as send:
         wait_for(lambda: Call.objects.exclude(news_at=None).count() == 3, dialer.run)
         time.sleep(LISTENED_SECONDS + 1)

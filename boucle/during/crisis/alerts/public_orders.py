@@ -141,7 +141,7 @@ class LocalizedOrder:
         others = [
             each
             for each in names
-            if each.removesuffix(f" ({self.communes})").lower() not in self.first.headline.lower()
+            if _translate(each).removesuffix(f" ({self.communes})").lower() not in self.first.headline.lower()
         ]
         if not others:
             return ""
@@ -241,7 +241,6 @@ class Return:
     @property
     def text(self) -> str:
         area = summarize_names(self.names, display.MAX_LISTED_STREETS)
-        area = phrases.translate_extents(area, display.get_page_language())
         if self.order.area.territory.level != Level.COMMUNE:
             area = f"{area} ({format_communes(self.order)})"
         if self.held_by and self.order.area.is_drawn:
@@ -334,8 +333,12 @@ def format_communes(order: Order) -> str:
     return ", ".join(each.name for each in communes)
 
 
+def _translate(places: str) -> str:
+    return phrases.translate_extents(places, display.get_page_language())
+
+
 def summarize_names(names: Sequence[str], limit: int) -> str:
-    listed = ", ".join(names[:limit])
+    listed = _translate(", ".join(names[:limit]))
     more = len(names) - limit
     if more <= 0:
         return listed

@@ -77,8 +77,7 @@ def hazard_label(code: str) -> str:
 
 @register.filter
 def street_list(names: Sequence[str]) -> str:
-    summary = public_orders.summarize_names(names, display.MAX_LISTED_STREETS)
-    return phrases.translate_extents(summary, display.get_page_language())
+    return public_orders.summarize_names(names, display.MAX_LISTED_STREETS)
 
 
 def _was_written_before_return(situation: Situation) -> bool:
