@@ -14,8 +14,8 @@ STORY = Path(__file__).with_name("sip_story.py")
 @pytest.mark.slow
 def test_a_real_sip_phone_is_called():
     if not (ROOT / "bin" / "baresip").exists() or not shutil.which("unshare"):
-        pytest.skip("baresip is not unpacked")
+        pytest.skip("needs unshare, and the baresip that `make test-slow` unpacks where apt-get exists")
     if run_in_namespace("true").returncode:
-        pytest.skip("this machine allows no network namespace")
+        pytest.skip("no network namespace is allowed here, and without one baresip listens on all interfaces")
     result = run_in_namespace(sys.executable, "-m", "pytest", "-q", "-m", "", "--tb=short", str(STORY))
     assert result.returncode == 0 and "2 passed" in result.stdout, result.stdout + result.stderr

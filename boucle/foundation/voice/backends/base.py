@@ -56,7 +56,7 @@ class Backend(ABC):
     def place(self, call: Call) -> str:
         """Start the call, and return the provider's id for it. Raise ProviderError or BadNumberError."""
 
-    def hang_up(self, call: Call) -> None:  # noqa: B027  # optional
+    def hang_up(self, call: Call) -> None:  # noqa: B027  # a provider whose calls end at once has none
         """May raise ProviderError."""
 
     def read_events(self) -> list[Event]:
@@ -67,7 +67,7 @@ class Backend(ABC):
         """Ask about a call of which there has been no news for a while. May raise ProviderError."""
         return Event(call.uid)
 
-    def close(self) -> None:  # noqa: B027  # optional
+    def close(self) -> None:  # noqa: B027  # only a provider that runs a program needs it
         """Stop any program that this instance started."""
 
 
