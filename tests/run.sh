@@ -37,6 +37,7 @@ sh tests/unpack.sh proxies caddy nginx systemd openssl &
 sh tests/unpack.sh pgbouncer pgbouncer &
 sh tests/unpack.sh voice baresip-core espeak-ng iproute2 &
 sh tests/gdal.sh &
+sh tests/twilio_api.sh &
 "$BIN/python" -m tests.postgresql true & # migrates during the downloads
 wait
 

@@ -27,6 +27,7 @@ from boucle.foundation.territories.addresses import reader, street_lines
 from boucle.foundation.territories.addresses.areas import Area
 from tests import tiers
 from tests.during.crisis.alerts.subscribers.helpers import subscribe
+from tests.during.crisis.people.live_list_helpers import register
 from tests.factories import address_towns, orders, rooms, situations
 from tests.html_forms import submit
 from tests.sweeps import channels
@@ -46,6 +47,8 @@ HOMES = {
     "derrière l’église": ("", None, None, None),
 }
 ENDINGS = re.compile("Fin de l.évacuation|Fin de la mise|Fin de la pré|sauf si votre logement")
+# What an order to leave adds, wherever it is said.
+DIRECTIONS = {"assembly_point": "Parking du stade", "route": "pas par le pont"}
 STREETS = {"even": "lavoir", "lavoir": "lavoir", "four": "four"}
 
 
@@ -107,7 +110,7 @@ STORIES = {
 
 
 class Town:
-    """Each home has a mobile, an email address, a browser and a landline."""
+    """Each home has a mobile, an email address, a browser and a landline, and somebody on the register."""
 
     def __init__(self, monkeypatch):
         self.place = address_towns.nantua(has_base=False)
@@ -121,6 +124,7 @@ class Town:
             subscribe(self.crew, f"+3363998010{at}", address=address, language=("fr", "de", "nl")[at % 3])
             subscribe(self.crew, f"foyer{at}@boucle.example", AlertChannel.EMAIL, address=address)
             subscribe(self.crew, f"+3346571010{at}", AlertChannel.CALL, address=address, name=f"Foyer {'ABCDEFG'[at]}")
+            register(self.crew, (f"Doyen {'ABCDEFG'[at]}", address, (f"+3346571020{at}",)))
             device = {"channel": AlertChannel.PUSH, "destination": f"https://push.example/{at}", "push_keys": {}}
             dates = {"created_at": clock.now(), "confirmed_at": clock.now()}
             AlertSubscriber.objects.create(territory=self.place, address=address, language="fr", **device, **dates)
@@ -139,7 +143,8 @@ class Town:
             self.given[int(what)].has_ended = True
             orders.approve(self.mayor, orders.draft_return(self.mayor, self.given[int(what)].zone, lifted=[]))
         else:
-            zone = orders.give_order(self.mayor, self.crew.room, kind=KINDS[verb], streets=LINES[what])
+            directions = DIRECTIONS if verb == "leave" else {}
+            zone = orders.give_order(self.mayor, self.crew.room, kind=KINDS[verb], streets=LINES[what], **directions)
             self.given.append(Given(verb, what, zone=zone))
 
     def deliver(self):
@@ -198,16 +203,31 @@ def test_every_channel_gives_the_ledgers_answer(db, gateway, twilio, monkeypatch
             assert "public check" in pages or true in ("none", "return"), where
             check_list(town, address, true, where)
             check_words(town, address, true, messages[address])
+            check_directions(town, address, true, messages[address], spoken)
             before[address] = true
         check_exceptions(town)
         assert not town.crew.room.entries.filter(text__contains="toujours publiée"), "An order in force is questioned."
 
 
 def check_call(spoken, address, true, *, has_changed, where):
-    """The landline is rung for each new order. The end of one is left to people if its household may not go home."""
-    said = spoken.get(f"+3346571010{list(HOMES).index(address)}")
-    assert said or not (has_changed and true not in ("none", "return")), where
-    assert not said or channels.read(said) == true, (where, said)
+    """Landlines are rung for each new order. The end of one is left to people if its household may not go home."""
+    for said in list_calls(spoken, address):
+        assert said or not (has_changed and true not in ("none", "return")), where
+        assert not said or channels.read(said) == true, (where, said)
+
+
+def list_calls(spoken, address):
+    """Return what was said on the subscriber's landline, and on the register's."""
+    return [spoken.get(f"+33465710{source}0{list(HOMES).index(address)}") for source in (1, 2)]
+
+
+def check_directions(town, address, true, by_channel, spoken):
+    """Whoever must leave hears where to go and by which way. Nobody who must stay in hears of either."""
+    case = town.find_landline(address)
+    script = channels.get_script(town.mayor, case) if case else ""
+    for said in filter(None, [*by_channel["SMS"], *by_channel["email"], *list_calls(spoken, address), script]):
+        heard = {each in said for each in DIRECTIONS.values()}
+        assert true == "unsure" or heard == {true == "leave"}, (address, said)
 
 
 def check_exceptions(town):

@@ -1,9 +1,13 @@
-"""What is sent to Twilio and accepted from it, checked with the package generated from its API description."""
+"""What is sent to Twilio and accepted from it, checked with its own package and its API description."""
 
+import json
+import sys
 from datetime import timedelta
+from pathlib import Path
 from urllib.parse import urlsplit
 from xml.etree.ElementTree import canonicalize
 
+import jsonschema
 import pytest
 from django.urls import reverse
 from twilio.http import HttpClient
@@ -27,6 +31,7 @@ from tests.roles import read_main
 
 pytestmark = [pytest.mark.django_db, pytest.mark.essential]
 OWN = "+33465710001"
+DESCRIPTION = Path(sys.prefix) / "twilio" / "twilio_api_v2010.json"  # see twilio_api.sh
 
 
 class Recorder(HttpClient):
@@ -75,6 +80,36 @@ def test_the_requests_are_those_of_twilios_own_client(staff, twilio):
     assert twilio.requests == recorder.requests
     statuses = {value for name, value in vars(CallInstance.Status).items() if name.isupper()}
     assert statuses - backend.OUTCOMES.keys() == {"queued", "ringing", "in-progress"}
+
+
+def read_form(fields, properties):
+    """Give posted fields the types that the description declares."""
+    readers = {"array": list, "integer": lambda values: int(*values)}
+    return {name: readers.get(properties[name].get("type"), "".join)(values) for name, values in fields.items()}
+
+
+@pytest.mark.slow
+def test_the_requests_and_the_statuses_are_those_of_twilios_api_description(staff, twilio):
+    if not DESCRIPTION.exists():
+        pytest.skip("needs the description that `make test-slow` downloads where npm exists")
+    api = json.loads(DESCRIPTION.read_text())
+    ask_for_test(staff)
+    sid = twilio.ring()[OWN].sid
+    twilio.dialer.backend.check(Call.objects.get())
+    twilio.dialer.backend.hang_up(Call.objects.get())
+    operations = []
+    for method, path, fields in twilio.requests:
+        operation = api["paths"][path.replace(telephones.ACCOUNT, "{AccountSid}").replace(sid, "{Sid}")][method.lower()]
+        operations.append(operation["operationId"])
+        if fields:
+            schema = operation["requestBody"]["content"]["application/x-www-form-urlencoded"]["schema"]
+            jsonschema.validate(read_form(fields, schema["properties"]), schema | {"components": api["components"]})
+    assert operations == ["CreateCall", "FetchCall", "UpdateCall"]
+    assert api["servers"] == [{"url": backend.API}]
+    assert api["components"]["securitySchemes"]["accountSid_authToken"]["scheme"] == "basic"
+    schemas = api["components"]["schemas"]
+    assert {"sid", "status"} <= schemas["api.v2010.account.call"]["properties"].keys()
+    assert set(schemas["call_enum_status"]["enum"]) ^ backend.OUTCOMES.keys() == {"queued", "ringing", "in-progress"}
 
 
 def test_the_message_is_the_twiml_that_twilios_package_writes():

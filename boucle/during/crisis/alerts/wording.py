@@ -195,6 +195,7 @@ def _list_places(order: Order, homes: Sequence[Address], language: str) -> list[
 
 
 def _format_row(stretch: Stretch, language: str) -> str:
+    """A label is worded by staff, so it is rebuilt. `phrases.translate_extents` serves where only text was kept."""
     if language == phrases.DEFAULT_LANGUAGE or not (stretch.side or stretch.has_range):
         return stretch.label
     last = str(stretch.last) if stretch.has_end else "…"

@@ -25,6 +25,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import display
 
 STATUSES = CaseStatus.values  # gravest first
+# Registers come from towns' spreadsheets, which say this only in their remarks. A match warns, and sets no state.
 DEAFNESS = re.compile(r"\b(sourde?s?|surdite|malentendante?s?|deaf|doof|slechthorend|gehorlos|schwerhorig)\b")
 MAX_TEXTS, MAX_TEXT_LENGTH = 3, 300
 USUAL_MARKS = ("left", "warned", UNANSWERED)
