@@ -3,6 +3,7 @@
 from django.urls import include, path
 
 from boucle.after.lessons.debrief import urls as debrief_urls
+from boucle.before.plans import urls as plans_urls
 from boucle.commons.moderation import urls as moderation_urls
 from boucle.during.crisis import urls as crisis_urls
 from boucle.during.crisis.workspace import urls
@@ -25,11 +26,12 @@ urlpatterns = [
     path("tasks/", include("boucle.foundation.tasks.urls")),
     path("", include("boucle.commons.search.urls")),
     path("", include("boucle.commons.maps.urls")),
-    # Closing a situation needs `crisis`, which `moderation` cannot import. The route stays in the moderation namespace.
-    path("", include(([*moderation_urls.urlpatterns, *urls.urlpatterns], moderation_urls.app_name))),
+    # Starting or closing a situation needs `crisis`, which `moderation` and `plans` cannot import. The routes stay
+    # in their namespaces.
+    path("", include(([*urls.urlpatterns, *moderation_urls.urlpatterns], moderation_urls.app_name))),
     path("", include("boucle.commons.opendata.urls")),
     path("", include("boucle.before.town.urls")),
-    path("", include("boucle.before.plans.urls")),
+    path("", include(([*urls.plan_patterns, *plans_urls.urlpatterns], plans_urls.app_name))),
     path("", include("boucle.before.dominos.urls")),
     path("", include("boucle.after.recovery.urls")),
     path("", include("boucle.after.lessons.urls")),

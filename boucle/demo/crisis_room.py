@@ -6,7 +6,7 @@ schedule.
 
 from datetime import timedelta
 
-from boucle.before.plans.activation.actions import activations, injects, scenarios
+from boucle.before.plans.activation.actions import injects, scenarios
 from boucle.before.plans.models import Activation, Measure, Plan
 from boucle.demo import seed
 from boucle.during.crisis import actions as crisis_actions
@@ -14,6 +14,7 @@ from boucle.during.crisis.alerts.subscribers.actions import subscriptions
 from boucle.during.crisis.enums import AlertChannel, CoordinationPhase
 from boucle.during.crisis.phases import actions as phases_actions
 from boucle.during.crisis.shelters.actions import opening, register
+from boucle.during.crisis.workspace.actions.start import start_scenario
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
@@ -56,7 +57,7 @@ def seed_exercise(plan: Plan, coordinator: User) -> None:
     )
     for inject in content["injects"]:
         injects.add_inject(scenario=scenario, user=coordinator, **inject)
-    activation = activations.activate_scenario(
+    activation = start_scenario(
         scenario=scenario,
         user=coordinator,
         nature=Nature.EXERCISE,

@@ -22,7 +22,6 @@ DECISION = re.compile(
 )
 # Exceptions may only shrink.
 EXCEPTIONS = {
-    "moderation/situation_new.html",
     "crisis/checking/decide.html",
     "crisis/checking/panel.html",
     "crisis/log/entry.html",

@@ -8,6 +8,7 @@ from uuid import UUID
 from boucle.before.plans.activation.actions import activations, injects, scenarios
 from boucle.before.plans.models import Activation, Inject, Measure, Plan, Scenario
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.during.crisis.workspace.actions.start import start_scenario
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.models import Task
@@ -52,7 +53,7 @@ def activation(
     fields.setdefault("name", f"Nuit noire {next(numbers)}")
     fields.setdefault("end_review_on", clock.today() + timedelta(days=7))
     user = plans.manager(row.plan)
-    return activations.activate_scenario(scenario=row, user=user, nature=nature, form_key=form_key, **fields)
+    return start_scenario(scenario=row, user=user, nature=nature, form_key=form_key, **fields)
 
 
 def ended(of: Activation | None = None, **fields: Any) -> Activation:

@@ -36,17 +36,13 @@ def sign_in(page: Page, live_server: LiveServer, somebody: User) -> None:
 
 def activate(page: Page, place: Territory) -> Situation:
     page.goto(f"/t/{place.slug}/situations/")
-    page.get_by_role("main").get_by_label("Autres actions").click()
-    page.get_by_role("link", name="Partir d’un modèle").click()
-    page.get_by_role("link", name="Coupures d’électricité tournantes").click()
-    page.get_by_label("Nom de la situation").fill("Coupures de janvier")
-    page.get_by_label("Heures pour décider").fill("0")
-    page.get_by_role("button", name="Activer la situation").click()
-    expect(page.get_by_role("alert")).to_contain_text("Heures pour décider")
-    expect(page.get_by_label("Nom de la situation")).to_have_value("Coupures de janvier")
-    page.get_by_label("Heures pour décider").fill("24")
-    page.get_by_role("button", name="Activer la situation").click()
-    expect(page.get_by_role("status")).to_contain_text("est ouverte")
+    page.get_by_role("link", name="Activer la cellule de crise").click()
+    page.get_by_role("radio", name="Crise réelle").check()
+    page.get_by_label("Que se passe-t-il").select_option(label="Coupures d’électricité tournantes")
+    page.get_by_text("Nom et heure de début").click()
+    page.get_by_label("Nom de la crise").fill("Coupures de janvier")
+    page.get_by_role("button", name="Activer et rappeler").click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("Coupures de janvier")
     return Situation.objects.get()
 
 

@@ -116,7 +116,7 @@ def test_a_testimony_resurfaces_at_the_next_activation(place: Territory, plan: P
     keeper.press(_("Save the scenario"), name="Coupure", measures=[str(Measure.objects.get(card=None).pk)])
     keeper.go(pgettext("scenario", "Activate"))
     assert "Une heure d’eau" in keeper.text
-    keeper.press(_("Activate now"), nature="real")
+    keeper.press(_("Activate and call out the crisis team"), nature="real")
     assert "Fait : 0 sur 1." in keeper.text and "Une heure d’eau" in keeper.text
     assert "Amener le groupe, tout de suite" in works.open_letter(WORKS)
     works.press(_("I am already there"))

@@ -107,7 +107,6 @@ urlpatterns = [
     path("plans/<slug:slug>/exercises/<int:number>/call-off/", exercises.cancel_exercise, name="exercise_call_off"),
     path(f"{SCENARIOS}<int:number>/", scenarios.scenario_detail, name="scenario"),
     path(f"{SCENARIOS}<int:number>/change/", scenarios.edit_scenario, name="scenario_change"),
-    path(f"{SCENARIOS}<int:number>/activate/", scenarios.confirm_activation, name="activate"),
     path(f"{SCENARIOS}<int:number>/injects/new/", scenarios.create_inject, name="inject_new"),
     path(f"{SCENARIOS}<int:number>/injects/file/", chronologies.upload_chronology, name="chronology"),
     path(f"{SCENARIOS}<int:number>/injects/<int:inject>/", scenarios.edit_inject, name="inject"),

@@ -60,15 +60,18 @@ SHARED_COLUMNS = (
 )
 
 
-def stream_archive(rows: QuerySet[ArchiveRow], extension: str) -> Iterator[bytes]:
+def stream_archive(rows: QuerySet[ArchiveRow], extension: str, *, only_used: bool = False) -> Iterator[bytes]:
+    """Stream a situation's archive. With `only_used`, a CSV file has only the columns of the kinds that it holds."""
     contents = rows.values_list("content", flat=True).iterator(chunk_size=BATCH_SIZE)
     if extension == "geojson":
         return _stream_json({"type": "FeatureCollection"}, "features", map(_build_feature, contents))
-    return _stream_csv(contents) if extension == "csv" else _stream_json({}, "items", contents)
+    if extension != "csv":
+        return _stream_json({}, "items", contents)
+    kinds = [code for code in registry.KINDS if rows.filter(content__kind=code).exists()] if only_used else None
+    return _stream_csv(contents, columns_exports.list_names(kinds))
 
 
-def _stream_csv(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
-    names = [column.name for column in columns_exports.list_columns()]
+def _stream_csv(contents: Iterable[dict[str, Any]], names: Sequence[str]) -> Iterator[bytes]:
     return csv_writer.stream_rows(chain([names], ([content.get(name) for name in names] for content in contents)))
 
 

@@ -232,29 +232,32 @@ class TranslatedTextsForm(TextsForm):
         return {**super().get_situation_fields(), "translations": translations}
 
 
-class ActivateForm(TextsForm):
-    nature = forms.ChoiceField(
-        label=gettext_lazy("Nature"),
-        help_text=gettext_lazy("This choice is final. Exercise data stays separate from real data."),
-        choices=Nature.choices,
-        widget=forms.RadioSelect,
-    )
-    guests = forms.CharField(
-        label=gettext_lazy("Referents to invite"),
-        help_text=gettext_lazy(
-            "One address per line. For one theme only, add a semicolon and the theme: lea@example.org ; Se soigner"
-        ),
-        required=False,
-        widget=textarea(4),
-    )
-    form_key = FormKeyField()
-    field_order = ("name", "nature", "banner", "introduction", "instructions", "common_searches", "themes")
+class GuestsField(forms.CharField):
+    """The referents to invite, one a line. Its value is a list of `Invitee`."""
 
-    def clean_guests(self) -> list[Invitee]:
-        themes = [theme for branch in queries.get_theme_tree() for theme in branch.list_themes()]
+    def __init__(self) -> None:
+        super().__init__(
+            label=gettext_lazy("Referents to invite"),
+            help_text=gettext_lazy(
+                "One address per line. For one theme only, add a semicolon and the theme: lea@example.org ; Se soigner"
+            ),
+            required=False,
+            widget=textarea(4),
+        )
+
+    def clean(self, value: Any) -> Any:
+        lines = [line for line in super().clean(value).splitlines() if line.strip()]
+        themes = [theme for branch in queries.get_theme_tree() for theme in branch.list_themes()] if lines else []
         themes_by_name = {text.fold(name): theme for theme in themes for name in (theme.name_fr, theme.name_en)}
-        lines = [line for line in self.cleaned_data["guests"].splitlines() if line.strip()]
         return [_parse_invitee(line, themes_by_name) for line in lines]
+
+
+class ActivateForm(TextsForm):
+    """The fields that the released page of templates posted. The page that starts a crisis has replaced it."""
+
+    nature = forms.TypedChoiceField(coerce=Nature, label=gettext_lazy("Nature"), choices=Nature.choices)
+    guests = GuestsField()
+    form_key = FormKeyField()
 
 
 def _parse_invitee(line: str, themes_by_name: dict[str, Theme]) -> Invitee:
@@ -268,7 +271,7 @@ def _parse_invitee(line: str, themes_by_name: dict[str, Theme]) -> Invitee:
         return Invitee(address.lower())
     theme = themes_by_name.get(text.fold(theme_name))
     if theme is None:
-        message = _("“%(name)s” is not a theme: write it as in the list above, or remove it.")
+        message = _("“%(name)s” is not a theme: write it as in the help directory, or remove it.")
         raise ValidationError(message % {"name": text.truncate(theme_name)})
     return Invitee(address.lower(), theme)
 

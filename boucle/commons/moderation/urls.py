@@ -14,6 +14,7 @@ from boucle.commons.moderation.views import (
     situation,
     situation_public,
     still_true,
+    succession,
 )
 
 app_name = "moderation"
@@ -25,12 +26,12 @@ coordination: list[URLPattern] = [
     path("t/<slug:slug>/dashboard/<slug:reference>/entrust/", dashboard.assign_fiche, name="assign_fiche"),
     path("t/<slug:slug>/dashboard/<slug:reference>/remind/", dashboard.send_reminder, name="dashboard_remind"),
     path("t/<slug:slug>/situations/", situation.situation_list, name="situations"),
-    path("t/<slug:slug>/situations/new/", situation.create_situation, name="situation_new"),
     path("t/<slug:slug>/situations/<slug:name>/", situation.edit_situation, name="situation"),
     path("t/<slug:slug>/situations/<slug:name>/phase/", situation.change_phase, name="situation_phase"),
     path(
         "t/<slug:slug>/situations/<slug:name>/end-review/", situation.postpone_end_review, name="situation_end_review"
     ),
+    path("t/<slug:slug>/situations/<slug:name>/take-over/", succession.take_over, name="take_over"),
     path("t/<slug:slug>/s/<slug:name>/", situation_public.situation_detail, name="situation_public"),
     path(
         "t/<slug:slug>/s/<slug:name>/archive.<slug:extension>",

@@ -22,6 +22,7 @@ class SearchConfig(AppConfig):
 
         masked.connect(update.reindex_masked)
         registry.register_facts("search", counts_actions.list_search_facts)
+        registry.register_facts("visits", counts_actions.list_visit_facts)
         registry.register_job(registry.Job("index", jobs.reindex_contribution, jobs.INDEXED_VERBS))
         registry.register_job(registry.Job("alerts", jobs.record_alert_hits, frozenset({Verb.PUBLISH})))
         registry.register_periodic(

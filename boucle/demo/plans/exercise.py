@@ -10,6 +10,7 @@ from boucle.before.plans.enums import DebriefFormat
 from boucle.before.plans.models import Activation, Inject, Measure, Scenario
 from boucle.commons.moderation.actions import close
 from boucle.demo.plans.context import SeedContext, SeedStep, days_ago, get_exercise_start, load_data
+from boucle.during.crisis.workspace.actions.start import start_scenario
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Template
@@ -73,7 +74,7 @@ def _iter_activation_steps(
 
 
 def _start_activation(context: SeedContext, name: str, started: list[Activation]) -> None:
-    activation = activations.activate_scenario(
+    activation = start_scenario(
         scenario=Scenario.objects.select_related("plan__territory", "template").get(plan=context.plan),
         user=context.coordinator,
         nature=Nature.EXERCISE,

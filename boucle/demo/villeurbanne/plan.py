@@ -17,6 +17,7 @@ from boucle.demo.plans.context import days_ago
 from boucle.demo.seed import localize
 from boucle.demo.villeurbanne import public_data
 from boucle.demo.villeurbanne.context import CODE, MAYOR, get_town, load_data
+from boucle.during.crisis.workspace.actions.start import start_scenario
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
@@ -70,7 +71,7 @@ def get_flood_scenario() -> Scenario:
 def seed_past_exercise(scenario: Scenario, mayor: User) -> Situation:
     start = days_ago(EXERCISE_DAYS_AGO)
     with clock.freeze(start):
-        activation = activations.activate_scenario(
+        activation = start_scenario(
             scenario=scenario,
             user=mayor,
             nature=Nature.EXERCISE,

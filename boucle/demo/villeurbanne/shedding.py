@@ -14,7 +14,6 @@ from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.enums import EntryKind
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.workspace import queries as workspace_queries
 from boucle.during.crisis.workspace.actions import closure
 from boucle.during.crisis.workspace.actions import start as start_actions
 from boucle.foundation.accounts.models import User
@@ -63,11 +62,9 @@ def seed_crisis() -> None:
 def _start_crisis(name: str, mayor: User) -> Room:
     town = context.get_town()
     template = Template.objects.get(slug="coupures-electricite")
-    other = workspace_queries.find_same_crisis(town, Nature.REAL, None)  # today's flood is seeded first
-    draft = start_actions.CrisisDraft(
-        name, Nature.REAL, ids.uuid7(), template=template, distinct_from=other.pk if other else None
-    )
-    situation = start_actions.start_crisis(territory=town, user=mayor, draft=draft)
+    draft = start_actions.CrisisDraft(name, Nature.REAL, ids.uuid7(), template=template)
+    # Today's flood is seeded first.
+    situation = start_actions.start_crisis(territory=town, user=mayor, draft=draft, checks_same=False)
     return crisis_actions.get_or_create_room(situation)
 
 

@@ -34,6 +34,7 @@ class InitiativesConfig(AppConfig):
                 search_text=fields.get_search_text,
                 filters=filters.FILTERS,
                 columns=exports.COLUMNS,
+                is_reusable=True,
                 url_name="initiatives:fiche",
                 follow_name="initiatives:follow",
                 form_class="boucle.during.initiatives.forms.InitiativeForm",

@@ -29,8 +29,9 @@ CONTRIBUTIONS = Activity(
     recipients=_("Moderators, whose access is logged; everybody for what is published"),
     basis=Basis.CONSENT,
     retention=_(
-        "Contact details: %(closed)d days after the situation ends; without one, while the listing is published and "
-        "at least %(other)d days. Text: until you delete it"
+        "Contact details: %(closed)d days after the situation ends, or %(other)d for a listing that was then "
+        "published; without a situation, while the listing is published and at least %(other)d days. Text: until you "
+        "delete it"
     ),
     periods={"closed": contact.RETENTION_AFTER_SITUATION, "other": contact.RETENTION_WITHOUT_SITUATION},
 )

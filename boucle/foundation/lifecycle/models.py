@@ -29,6 +29,8 @@ class Contribution(models.Model):
     kind = models.CharField(max_length=20)
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="contributions")
     situation = models.ForeignKey(Situation, models.PROTECT, null=True, blank=True, related_name="contributions")
+    # The closed crises that it served before: it was kept in use, or a later crisis took it over.
+    former_situations = models.ManyToManyField(Situation, blank=True, related_name="former_contributions")
     theme = models.ForeignKey(Theme, models.PROTECT, null=True, blank=True, related_name="contributions")
     nature = models.CharField(max_length=8, choices=Nature.choices, default=Nature.REAL)
     state = models.CharField(max_length=9, choices=State.choices, default=State.PROPOSED)
@@ -51,6 +53,7 @@ class Contribution(models.Model):
     verified_at = models.DateTimeField(null=True, blank=True)  # when somebody last confirmed it
     # The contribution must be confirmed again by this date, or it is archived.
     review_on = models.DateField(null=True, blank=True)
+    review_asked_at = models.DateTimeField(null=True, blank=True)  # when its author was asked for that confirmation
     number = models.PositiveIntegerField(default=1)  # number of the current revision
     has_waiting_revision = models.BooleanField(default=False)
     merged_into = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="merged")

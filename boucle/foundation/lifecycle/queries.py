@@ -8,7 +8,7 @@ from functools import lru_cache
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Prefetch, QuerySet
+from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
@@ -17,8 +17,10 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import fast_select, ids, tokens
 from boucle.foundation.lifecycle import engine, registry
-from boucle.foundation.lifecycle.enums import Purpose, State, Verb
-from boucle.foundation.lifecycle.models import Contact, Contribution, Revision, Transition
+from boucle.foundation.lifecycle.enums import Origin, Purpose, Role, State, Verb
+from boucle.foundation.lifecycle.models import MANAGED_PREFIX, Contact, Contribution, Revision, Transition
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
 
 PLACEHOLDER_REFERENCE = "0000000"
 VERB_LABELS = {
@@ -256,3 +258,37 @@ def iter_broken_histories(contributions: QuerySet[Contribution]) -> Iterator[tup
         broken = find_history_break(contribution, contribution.history)
         if broken is not None:
             yield contribution.reference, broken
+
+
+def select_reusable() -> QuerySet[Contribution]:
+    """Select the listings that a crisis may take over: those that were online when their own crisis closed.
+
+    They were then archived by the closing, or kept in use. A withdrawn, erased or merged listing is neither.
+    """
+    later = Transition.objects.filter(contribution=OuterRef("contribution"), number__gt=OuterRef("number"))
+    closings = Transition.objects.filter(
+        ~Exists(later),
+        contribution=OuterRef("pk"),
+        verb=Verb.ARCHIVE,
+        source=State.PUBLISHED,
+        role=Role.SYSTEM,
+        reason="",
+        at__gte=OuterRef("situation__closed_at"),
+    )
+    has_served = Exists(Contribution.former_situations.through.objects.filter(contribution=OuterRef("pk")))
+    was_kept = Q(has_served, state=State.PUBLISHED, situation=None)
+    was_archived = Q(Exists(closings), state=State.ARCHIVED)
+    listings = Contribution.objects.filter(
+        was_kept | was_archived, kind__in=registry.list_reusable_kinds(), nature__in=PUBLIC_NATURES, erased_at=None
+    )
+    return listings.exclude(origin=Origin.STAFF, source_key__startswith=MANAGED_PREFIX)
+
+
+def match_serving(situation: Situation, path: str = "") -> Q:
+    """Match the contributions that serve or served a situation. `path` leads to them, such as `"contribution__"`."""
+    return Q(**{f"{path}situation": situation}) | match_former(situation, path)
+
+
+def match_former(situation: Situation, path: str = "") -> Q:
+    served = Contribution.former_situations.through.objects.filter(situation=situation)
+    return Q(**{f"{path}pk__in": served.values("contribution")})

@@ -66,6 +66,7 @@ class Kind:
     # Like `review_days`, but in months and for one contribution.
     review_months: Callable[[Contribution], int] | None = None
     archives_when_overdue: bool = True  # False: stays public past its review date
+    is_reusable: bool = False  # a later crisis may take it over
     url_name: str = ""  # route of one contribution, taking `reference`
     follow_name: str = ""  # route of the author's private page, taking the secret
     is_correctable: bool = True  # False: the private page is read-only
@@ -152,8 +153,9 @@ def register_facts(name: str, provider: FactProvider) -> None:
     FACT_PROVIDERS[name] = provider
 
 
-def list_facts(situation: Situation) -> list[Fact]:
-    return [fact for name in sorted(FACT_PROVIDERS) for fact in FACT_PROVIDERS[name](situation)]
+def list_facts(situation: Situation, providers: Iterable[str] = ()) -> list[Fact]:
+    """Return the statistics of the named providers, by default of all."""
+    return [fact for name in providers or sorted(FACT_PROVIDERS) for fact in FACT_PROVIDERS[name](situation)]
 
 
 def get_kind(code: str) -> Kind:
@@ -175,3 +177,7 @@ def list_jobs(verb: str, kind: str) -> list[Job]:
         for job in JOBS.values()
         if (job.verbs is None or verb in job.verbs) and (job.kinds is None or kind in job.kinds)
     ]
+
+
+def list_reusable_kinds() -> list[str]:
+    return [code for code, kind in KINDS.items() if kind.is_reusable]

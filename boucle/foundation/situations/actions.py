@@ -249,7 +249,8 @@ def reopen(*, situation: Situation, phase: Phase, report: dict[str, Any]) -> Sit
     locked.report = report
     locked.end_review_on = max(locked.end_review_on, clock.today() + REVIEW_AFTER_REOPENING)
     locked.save(update_fields=["closed_at", "closed_by", "settled_at", "phase", "report", "end_review_on"])
-    locked.archive_rows.all().delete()
+    # The next closing saves them again, except those of the listings that have left.
+    locked.archive_rows.exclude(uid__in=locked.former_contributions.values("uid")).delete()
     invalidate_pages(locked)
     return locked
 

@@ -85,6 +85,8 @@ class Situation(models.Model):
     review_days = models.PositiveSmallIntegerField(default=30)  # between reviews of a published fiche
     end_review_on = models.DateField()  # when coordinators decide whether to close it
     reminded_for = models.DateField(null=True, blank=True)  # the `end_review_on` date for which a reminder was sent
+    # False for a crisis whose forms promised the authors of listings the shorter retention.
+    keeps_authors = models.BooleanField(default=True, db_default=False)
     form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
     activated_at = models.DateTimeField()
     activated_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.PROTECT, null=True, related_name="+")

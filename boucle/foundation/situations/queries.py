@@ -241,6 +241,10 @@ def find_template(slug: str) -> Template | None:
     return Template.objects.filter(slug=slug).first()
 
 
+def find_hazard_template(hazard: str) -> Template | None:
+    return next((each for each in list_templates() if each.content.get("hazard") == hazard), None)
+
+
 def build_template_fields(chosen: Template | None, territory: Territory) -> SituationFields:
     content = chosen.content if chosen else {}
     fields: dict[str, Any] = {**DEFAULT_FIELDS, **{name: content[name] for name in COPIED_FIELDS if name in content}}

@@ -33,7 +33,7 @@ DECLARED = {
         "lessons": "errors format format_pdf formats lesson list loop review reviews testify testimony",
         "library": (
             "all_references cite document list notebook notebook_document notebook_leaflet notebooks "
-            "parents picture propose propose_for_notebook reuse sheet take_up versions"
+            "parents picture propose propose_for_notebook reuse sheet synthesis synthesis_document take_up versions"
         ),
         "maps": "layer outline",
         "messages": "mailbox mailbox_mail subscribe subscription_pending",
@@ -201,7 +201,7 @@ ON_LAPTOP = {
     "initiatives": "claim confirm follow message propose report requests restore revise similar verify withdraw",
     "moderation": (
         "assign_fiche bulk contacts dashboard_remind decide edit hold merge situation situation_end_review "
-        "situation_new situation_phase still_true"
+        "situation_new situation_phase still_true take_over"
     ),
     "mutual_aid": (
         "add_registered_person answer_need answer_offer ask availability call campaign campaigns circle "

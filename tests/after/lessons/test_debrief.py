@@ -126,12 +126,16 @@ def test_the_timeline_of_a_long_log_says_what_it_leaves_out(activation, monkeypa
     assert [row[2] for row in timeline.blocks[0].rows] == ["Évacuer"] and "sur 2" in timeline.facts
 
 
+def find_part(room, title):
+    return next(each for each in report.build_report(room).parts if each.title == title)
+
+
 def test_the_report_judges_lateness_at_the_end_like_its_figures(activation):
     situation = activation.situation
     tasks.task(situation.territory, situation=situation, title="Barrières", due_at=clock.now() + timedelta(hours=1))
     Activation.objects.update(ended_at=clock.now())
     with clock.freeze(clock.now() + timedelta(days=2)):
-        missed = report.build_report(actions.get_or_create_room(situation)).parts[4]
+        missed = find_part(actions.get_or_create_room(situation), gettext("Late or missed"))
     [row] = [row for row in missed.blocks[0].rows if row[0] == "Barrières"]
     assert row[2].lower() == gettext("not yet due at closing")
 
@@ -155,5 +159,5 @@ def test_a_decision_written_only_in_situation_reports_is_listed_once(activation)
         room.reports.create(
             number=number, sentences={"decided": {"text": text}}, written_by=user, signed_by=user, **signed
         )
-    rows = report.build_report(room).parts[3].blocks[0].rows
+    rows = find_part(room, gettext("Decisions taken during the crisis")).blocks[0].rows
     assert [row[1] for row in rows if "point de situation" in row[3]] == ["Évacuer la rue Basse", "Fermer le pont"]

@@ -63,7 +63,7 @@ def test_decisions_delays_and_backlog_are_computed_from_the_event_queue(place: T
         submit_fiche(found, verb, after)
     submit_fiche(event(place), "publish", 20)
     submit_fiche(event(place, Nature.EXERCISE), "publish", 20)
-    assert figures(found, "moderation") == [5, 4, 2, 1, 1, 2.0, None, 1, 0]
+    assert figures(found, "moderation") == [5, 2, 4, 2, 1, 1, 2.0, None, 1, 0]
     assert figures(found, "moderation", hours=72)[-2:] == [1, 1]
 
 
@@ -71,7 +71,7 @@ def test_the_90th_percentile_is_shown_from_ten_decisions_on() -> None:
     found = event(contributions.commune())
     for hours in range(1, 11):
         submit_fiche(found, "publish", hours)
-    assert figures(found, "moderation")[5:7] == [5.0, 9.0]
+    assert figures(found, "moderation")[6:8] == [5.0, 9.0]
 
 
 def test_communes_without_submissions_are_counted_when_there_are_several() -> None:
@@ -88,7 +88,7 @@ def test_an_event_without_submissions_has_no_queue_statistics(
 ) -> None:
     found = event(contributions.commune())
     assert registry.list_facts(found) == []
-    with django_assert_num_queries(1):
+    with django_assert_num_queries(2):
         assert registry.FACT_PROVIDERS["moderation"](found) == []
 
 
@@ -132,7 +132,7 @@ def test_query_count_does_not_grow_with_fiches(
     for verb in ("publish", "reject", "return", ""):
         for _number in range(3):
             submit_fiche(found, verb)
-    for room, most in (("moderation", 5), ("search", 1), ("initiatives", 4)):
+    for room, most in (("moderation", 6), ("search", 1), ("initiatives", 4)):
         with django_assert_num_queries(most):
             registry.FACT_PROVIDERS[room](found)
 

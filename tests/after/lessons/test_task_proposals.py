@@ -9,12 +9,12 @@ from django.urls import reverse
 from boucle.after.lessons.debrief import report
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Change
-from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Card, Measure, Note
 from boucle.before.plans.printing import content, packs
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.during.crisis import actions as crisis_actions
+from boucle.during.crisis.workspace.actions.start import start_scenario
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
 from tests import scenes
@@ -33,7 +33,7 @@ def plan():
 
 
 def start(plan, hazard="flood"):
-    return activations.activate_scenario(
+    return start_scenario(
         scenario=plan.scenarios.get(hazard=hazard),
         user=plan.created_by,
         nature=Nature.EXERCISE,

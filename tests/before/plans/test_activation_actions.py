@@ -16,6 +16,7 @@ from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Activation, Debrief, Played, Scenario
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections import engine as sections_engine
+from boucle.during.crisis.workspace.actions.start import start_scenario
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry
@@ -116,9 +117,8 @@ def test_an_invalid_name_rolls_everything_back(name: str) -> None:
 
 
 def test_a_refused_activation_gives_its_reason(scenario: Scenario) -> None:
-    for fields in ({"nature": Nature.TEST}, {"starts_at": clock.now() + timedelta(days=400)}):
-        with pytest.raises(NotAllowedError):
-            plan_active_factories.activation(scenario, **fields)  # type: ignore[arg-type]  # one field at a time
+    with pytest.raises(NotAllowedError):
+        plan_active_factories.activation(scenario, starts_at=clock.now() + timedelta(days=400))
     with pytest.raises(NotAllowedError):
         plan_active_factories.activation(plan_active_factories.scenario(measures=[]))
 
@@ -126,7 +126,7 @@ def test_a_refused_activation_gives_its_reason(scenario: Scenario) -> None:
 def test_only_a_plan_manager_can_activate_it(scenario: Scenario) -> None:
     for user in (accounts.stranger(), accounts.referent(scenario.plan.territory)):
         with pytest.raises(PermissionDenied):
-            activations.activate_scenario(
+            start_scenario(
                 scenario=scenario, user=user, nature=Nature.REAL, name="Faux départ", end_review_on=clock.today()
             )
     assert not Situation.objects.exists()

@@ -42,9 +42,6 @@ def test_an_activation_notifies_everybody_in_the_plan_at_once(mailoutbox: list[A
     plan = listed()
     member = accounts.referent(plan.territory, rights=frozenset({Right.SEE, Right.OPERATE}))
     scenario = plan_active_factories.scenario(plan)
-    client.force_login(plans.manager(plan))
-    asked = client.get(reverse("plans:activate", args=[plan.slug, scenario.pk])).content.decode()
-    assert "3 courriels sont envoyés aussitôt" in asked
     row = plan_active_factories.activation(scenario, nature=Nature.REAL, name="Coupure du 19 janvier")
     jobs.send_due()
     emails = {mail.to[0]: mail for mail in mailoutbox}

@@ -35,15 +35,18 @@ def activate(page: Page, scenario: Scenario) -> Activation:
     """Activate as an exercise; a form without its nature is rejected and preserves the name."""
     page.goto(f"/plans/{scenario.plan.slug}/scenarios/")
     page.get_by_role("link", name="Activer :").click()
-    page.get_by_label("Nom de la situation").fill("Nuit noire")
-    page.get_by_role("button", name="Activer maintenant").click()
-    expect(page.get_by_role("alert")).to_contain_text("Indiquez s’il s’agit d’un exercice")
-    expect(page.get_by_label("Nom de la situation")).to_have_value("Nuit noire")
+    page.get_by_text("Nom et heure de début").click()
+    page.get_by_label("Nom de la crise").fill("Nuit noire")
+    page.get_by_role("button", name="Activer et rappeler").click()
+    expect(page.get_by_role("alert")).to_contain_text("crise réelle ou")
+    expect(page.get_by_label("Nom de la crise")).to_have_value("Nuit noire")
     page.get_by_role("radio", name="Exercice").check()
-    page.get_by_role("button", name="Activer maintenant").click()
+    page.get_by_role("button", name="Activer et rappeler").click()
     expect(page.get_by_role("main")).to_contain_text("Nuit noire")
     expect(page.locator(".ribbon")).to_contain_text("EXERCICE")
-    return Activation.objects.get()
+    activation = Activation.objects.get()
+    page.goto(f"/activations/{activation.pk}/board/")
+    return activation
 
 
 def play(page: Page) -> None:

@@ -42,5 +42,5 @@ def test_the_same_lessons_are_on_the_scenario_on_its_activation_and_on_its_board
         reverse("plans:activate", args=[row.plan.slug, row.pk]),
         reverse("plans:board", args=[running.pk]),
     ]
-    pages = [client.get(address).content.decode() for address in addresses]
+    pages = [client.get(address, follow=True).content.decode() for address in addresses]
     assert [(lesson in page, "Essayer la veille." in page) for page in pages] == [(True, True)] * 3

@@ -3,6 +3,7 @@
 import re
 from datetime import timedelta
 from typing import Any
+from uuid import uuid4
 
 import pytest
 from django.db import connection
@@ -150,23 +151,23 @@ def test_unknown_objects_return_404(activation: Activation) -> None:
     assert client.post(plan_url("play", row.pk, plan_active_factories.inject(other).pk)).status_code == 404
 
 
-def activate(client: Client, row: Scenario, **data: Any) -> Any:
-    page = client.get(scenario_url("activate", row))
-    return submit(client, page, **{"nature": "exercise"} | data)
+def post_released_form(row: Scenario, **data: Any) -> Any:
+    """The scenario's own page is gone, and its fields are still accepted."""
+    posted = {"nature": "exercise", "name": "Nuit noire", "end_review_on": clock.today(), "form_key": uuid4()}
+    return manager_client(row).post(scenario_url("activate", row), posted | data)
 
 
-def test_activating_by_page_leads_to_the_board(row: Scenario) -> None:
-    page = activate(manager_client(row), row, name="Nuit noire")
-    made_one = Activation.objects.get()
-    assert (page.url, made_one.situation.nature) == (plan_url("board", made_one.pk), Nature.EXERCISE)
-
-
-def test_the_same_form_again_leads_to_the_same_board(row: Scenario) -> None:
+def test_a_scenario_leads_to_the_page_that_starts_a_crisis(row: Scenario) -> None:
     client = manager_client(row)
-    page = client.get(scenario_url("activate", row))
-    assert {submit(client, page, nature="exercise").url for _ in range(2)} == {
-        plan_url("board", Activation.objects.get().pk)
-    }
+    submit(client, client.get(scenario_url("activate", row), follow=True), nature="exercise")
+    made_one = Activation.objects.get()
+    assert (made_one.scenario, made_one.situation.nature) == (row, Nature.EXERCISE)
+
+
+def test_the_released_form_sent_twice_leads_to_the_same_board(row: Scenario) -> None:
+    key = uuid4()
+    urls = {post_released_form(row, form_key=key).url for _ in range(2)}
+    assert urls == {plan_url("board", Activation.objects.get().pk)}
 
 
 @pytest.mark.parametrize(
@@ -182,8 +183,7 @@ def test_the_same_form_again_leads_to_the_same_board(row: Scenario) -> None:
     ],
 )
 def test_an_invalid_form_shows_errors_and_activates_nothing(row: Scenario, entered: dict[str, str], field: str) -> None:
-    client, url = manager_client(row), scenario_url("activate", row)
-    page = submit(client, url, nature="exercise", unoffered=entered)
+    page = post_released_form(row, **entered)
     assert (page.status_code, list(page.context["form"].errors)) == (422, [field])
     assert not Situation.objects.exists()
 
@@ -200,7 +200,7 @@ def test_the_next_activation_shows_what_the_last_one_taught(row: Scenario) -> No
         next="Essayer le **groupe** avant 16 h.",
     )
     section = plans.section(row.plan, title="Ordre d’appel")
-    html = text(client_for(user).get(scenario_url("activate", row)))
+    html = text(client_for(user).get(scenario_url("activate", row), follow=True))
     assert "Essayer le <strong>groupe</strong> avant 16 h." in html
     assert section.contribution.title in html
     assert len(re.findall(r'href="/tasks/[0-9a-f-]{36}/', html)) == 4
@@ -495,4 +495,4 @@ def test_a_scenario_without_measures_can_be_activated_from_its_page() -> None:
     empty = plan_active_factories.scenario(measures=[])
     client, activate = manager_client(empty), scenario_url("activate", empty)
     assert f'href="{activate}"' in client.get(scenario_url("scenario", empty)).content.decode()
-    assert client.get(activate).status_code == 200
+    assert client.get(activate, follow=True).status_code == 200

@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 
-from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.attachments.actions import add_attachment
 from boucle.before.plans.cards import engine as cards_engine
 from boucle.before.plans.importing.actions import import_plan
@@ -21,6 +20,7 @@ from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.town.models import Refuge, Risk, Role
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.during.crisis.teams import engine as teams_engine
+from boucle.during.crisis.workspace.actions.start import start_scenario
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, sms
 from boucle.foundation.files.engine.documents.blocks import Table
@@ -117,7 +117,7 @@ def test_coverage_figures_agree_and_add_up_in_the_headline_the_table_and_each_ch
 
 
 def test_a_drafted_scenario_gives_tasks_that_the_workspace_recognises(pcs: Plan) -> None:
-    activation = activations.activate_scenario(
+    activation = start_scenario(
         scenario=pcs.scenarios.get(hazard="flood"),
         user=pcs.created_by,
         nature=Nature.EXERCISE,

@@ -16,6 +16,7 @@ from boucle.before.plans.cards import engine
 from boucle.before.plans.models import Card, Measure
 from boucle.before.town.records.actions import editing
 from boucle.during.crisis import actions as crisis_actions
+from boucle.during.crisis.workspace.actions.start import start_scenario
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks import actions as tasks_actions
@@ -35,7 +36,7 @@ def village():
 
 def start_flood(plan):
     scenario = plan.scenarios.get(hazard="flood")
-    return activations.activate_scenario(
+    return start_scenario(
         scenario=scenario, user=plan.created_by, nature=Nature.EXERCISE, name="Crue", end_review_on=clock.today()
     )
 

@@ -66,7 +66,7 @@ def test_a_crisis_of_any_hazard_started_from_its_form_follows_its_risk():
     assert len(scenarios) > 8
     for scenario in scenarios:
         form = reverse("plans:activate", args=[village.plan.slug, scenario.pk])
-        page = submit(village.client, form, form, nature="real", name=f"Nuit {scenario.pk}")
+        page = submit(village.client, village.client.get(form, follow=True), nature="real", name=f"Nuit {scenario.pk}")
         assert page.status_code == 302, page.context["form"].errors
         village.edit("risks", Risk.objects.filter(town=place, hazard=scenario.hazard)[0], instructions=LEAVE)
         assert Situation.objects.latest("pk").instructions == LEAVE.splitlines(), scenario

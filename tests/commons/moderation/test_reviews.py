@@ -31,6 +31,7 @@ def published(*, review_in: int, contact: lifecycle_actions.ContactDetails | Non
 
 def backdate_emails(days: int) -> None:
     OutgoingEmail.objects.update(created_at=clock.now() - timedelta(days=days))
+    Contribution.objects.exclude(review_asked_at=None).update(review_asked_at=clock.now() - timedelta(days=days))
 
 
 def visitor() -> Client:
@@ -45,10 +46,10 @@ def test_one_email_is_sent_in_the_week_before_the_review(db: None, review_in: in
     assert OutgoingEmail.objects.filter(template="still_true").count() == letters
 
 
-def test_more_fiches_than_a_batch_all_get_their_email(db: None, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_more_authors_than_a_batch_all_get_their_email(db: None, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(review, "BATCH_SIZE", 2)
-    for _ in range(3):
-        published(review_in=3)
+    for number in range(3):
+        published(review_in=3, contact=lifecycle_actions.ContactDetails(email=f"{number}@example.org"))
     assert [review.send_review_requests() for _ in range(3)] == [2, 1, 0]
     assert OutgoingEmail.objects.filter(template="still_true").count() == 3
 
@@ -112,7 +113,6 @@ def test_silence_for_two_weeks_after_the_review_archives_it_visibly(db: None) ->
     row = published(review_in=3)
     review.send_review_requests()
     Contribution.objects.update(review_on=clock.today() - timedelta(days=14))
-    OutgoingEmail.objects.update(dedupe=f"still-true:{row.uid}:{clock.today() - timedelta(days=14)}")
     backdate_emails(21)
     assert review.archive_unconfirmed() == 1
     assert review.archive_unconfirmed() == 0

@@ -106,11 +106,11 @@ def test_the_list_counts_what_it_shows_before_the_worker_has_run(made: Situation
     assert (listed.total, listed.shown_total, len(listed.rows)) == (2, 1, 1)
 
 
-def test_the_dashboard_says_that_it_leaves_out_the_listings_kept(made: Situation, client: Client) -> None:
+def test_the_dashboard_of_a_closed_situation_counts_the_listings_kept(made: Situation, client: Client) -> None:
     closed(made, contribution_ids=frozenset({published(made).pk}))
     client.force_login(accounts.coordinator(made.territory))
-    html = client.get(reverse("moderation:dashboard", args=[made.territory.slug]), {"situation": made.slug}).text
-    assert f'<a href="{page(made)}">Voir les chiffres à la clôture' in html
+    answer = client.get(reverse("moderation:dashboard", args=[made.territory.slug]), {"situation": made.slug})
+    assert answer.context["board"].counts.proposed == 1
 
 
 def test_a_chosen_fiche_stays_alone(made: Situation) -> None:
@@ -141,9 +141,9 @@ def test_an_exercise_hands_nothing_over_and_leaves_no_archive() -> None:
     assert done.report["kept"] == 0
 
 
-def test_personal_details_end_ninety_days_after(made: Situation) -> None:
-    gone, stored = published(made), published(made)
-    closed(made, contribution_ids=frozenset({stored.pk}))
+def test_personal_details_end_ninety_days_after_unless_the_listing_can_serve_again(made: Situation) -> None:
+    gone, stored = contributions.proposed(made.territory, situation=made, contact=CONTACT).contribution, published(made)
+    closed(made)
     assert gone.contacts.get().keep_until == clock.today() + timedelta(days=90)
     assert stored.contacts.get().keep_until > clock.today() + timedelta(days=300)
 

@@ -1,21 +1,19 @@
 """Situation pages for coordinators and for the public."""
 
 from datetime import timedelta
-from typing import Any
 
 import pytest
 from django.core import mail
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
-from pytest_django import DjangoAssertNumQueries, DjangoCaptureOnCommitCallbacks
+from pytest_django import DjangoAssertNumQueries
 
 from boucle.commons.moderation.actions import situation, situation_review
-from boucle.foundation.accounts.models import Invitation
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations.enums import Nature, Phase
+from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -35,63 +33,6 @@ def place() -> Territory:
 
 def moderation_url(territory: Territory, name: str, *rest: str) -> str:
     return reverse(f"moderation:{name}", args=[territory.slug, *rest])
-
-
-def test_templates_are_shown_then_a_form_with_their_texts(place: Territory, signed_in: SignedIn) -> None:
-    situations.loaded()
-    client = signed_in(accounts.coordinator(place))
-    assert "?template=inondation" in client.get(moderation_url(place, "situation_new")).content.decode()
-    page = client.get(moderation_url(place, "situation_new"), {"template": "inondation"})
-    assert "Montez à l’étage" in page.content.decode()
-    empty = client.get(moderation_url(place, "situation_new"), {"template": ""})
-    assert empty.context["form"]["name"].value() is None
-
-
-def test_a_coordinator_activates_from_a_template(
-    place: Territory, signed_in: SignedIn, django_capture_on_commit_callbacks: DjangoCaptureOnCommitCallbacks
-) -> None:
-    situations.loaded()
-    client = signed_in(accounts.coordinator(place))
-    page = client.get(moderation_url(place, "situation_new") + "?template=canicule")
-    typed = {"name": "Canicule d’août", "guests": "Rose@bron.example ; se soigner\n\nmax@bron.example"}
-    with django_capture_on_commit_callbacks(execute=True):
-        answer = submit(client, page, **typed)
-        again = submit(client, page, **typed)
-    made = Situation.objects.get()
-    assert answer["Location"] == again["Location"] == moderation_url(place, "situation", "canicule-d-aout")
-    assert (made.name, made.nature, made.decision_hours) == ("Canicule d’août", Nature.REAL, 24)
-    assert [(one.email, str(one.theme or "")) for one in Invitation.objects.order_by("id")] == [
-        ("rose@bron.example", "Getting care"),
-        ("max@bron.example", ""),
-    ]
-    assert sorted(email.to[0] for email in mail.outbox) == ["max@bron.example", "rose@bron.example"]
-
-
-@pytest.mark.parametrize(
-    ("field", "value", "sentence"),
-    [
-        ("name", "", "Give the situation a name"),
-        ("themes", [], "Tick at least one theme"),
-        ("decision_hours", "0", "1"),
-        ("end_review_on", "2020-01-01", "in the past"),
-        ("guests", "pas une adresse", "does not begin with an email address"),
-        ("guests", "a@bron.example ; Rien", "is not a theme"),
-        ("nature", "rumeur", "rumeur"),
-        ("instructions", "\n".join("x" * 13), "At most 12 lines"),
-        ("instructions", "x" * 301, "300 characters"),
-    ],
-)
-def test_an_invalid_field_is_reported_and_all_input_preserved(
-    place: Territory, signed_in: SignedIn, field: str, value: Any, sentence: str
-) -> None:
-    situations.loaded()
-    client = signed_in(accounts.coordinator(place))
-    page = client.get(moderation_url(place, "situation_new"), {"template": "canicule"})
-    answer = submit(client, page, banner="Texte bien à moi", unoffered={field: value})
-    assert answer.status_code == 422
-    assert sentence in " ".join(answer.context["form"].errors[field])
-    assert "Texte bien à moi" in answer.content.decode()
-    assert Situation.objects.count() == 0
 
 
 def test_the_list_of_situations_takes_the_same_queries_with_one_or_ten(place: Territory, signed_in: SignedIn) -> None:

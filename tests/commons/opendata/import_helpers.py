@@ -15,6 +15,13 @@ def read(territory: Territory, text: str | bytes, name: str = "fiches.csv", **op
     return runs.create_run(file=io.BytesIO(data), name=name, territory=territory, **given)
 
 
+def read_to_publish(*args: Any, **options: Any) -> ImportRun:
+    run = read(*args, **options)
+    run.publishes = True
+    run.save()
+    return run
+
+
 def run_import(run: ImportRun) -> dict[str, int]:
     batches.start_import(run=run)
     while batches.process_batch(run_id=run.pk):

@@ -15,7 +15,8 @@ from boucle.after.lessons.debrief import emergencies, people, queries, shortfall
 from boucle.after.lessons.models import Change, Decision
 from boucle.before.plans.models import Played
 from boucle.before.plans.notes.tasks import queries as task_queries
-from boucle.during.crisis.enums import EntryKind, Priority
+from boucle.commons.moderation.queries import situation_public
+from boucle.during.crisis.enums import ORDER_KINDS, EntryKind, Priority
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.reports import crisis_map, sections
@@ -29,6 +30,8 @@ from boucle.foundation.documents.blocks import (
     Prose,
     Table,
 )
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine as tasks_engine
 from boucle.foundation.tasks.models import EvidenceFile, Task
@@ -45,9 +48,8 @@ def build_report(room: Room) -> Document:
     return Document(
         title,
         [
-            _build_people(room),
-            _build_emergencies(room),
-            *_iter_unreached(room),
+            *_iter_people(room),
+            *_iter_help(situation),
             *crisis_map.list_parts(room, room.zones.all(), room.shelters.all()),
             _build_decisions(room),
             _build_shortfalls(room),
@@ -107,13 +109,36 @@ def _iter_findings(situation: Situation) -> Iterator[Part]:
             yield Part(question, blocks=[Prose(Markdown(answer))])
 
 
-def _build_people(room: Room) -> Part:
+def _iter_people(room: Room) -> Iterator[Part]:
+    """A crisis that gave no order and followed nobody, such as a lockdown, has none of these sections."""
+    facts = [*workspace_debrief.list_people_facts(room), *workspace_debrief.list_shelter_facts(room)]
+    if facts or room.zones.filter(kind__in=ORDER_KINDS).exists() or people.list_unreached(room):
+        yield _build_facts(_("Human impact"), facts)
+        yield _build_emergencies(room)
+        yield from _iter_unreached(room)
+    elif emergencies.list_emergencies(room):
+        yield _build_emergencies(room)
+
+
+def _iter_help(situation: Situation) -> Iterator[Part]:
+    if listings := registry.list_facts(situation, ("moderation", "initiatives")):
+        yield _build_facts(_("Help directory"), listings)
+        themes = situation_public.count_published_by_theme(situation)
+        if rows := [[theme.name if theme else _("Without a theme"), str(count)] for theme, count in themes]:
+            yield _build_table(_("Publications by theme"), {_("Theme"): 3, _("Listings published"): 1}, rows)
+    if errands := registry.list_facts(situation, ("mutual_aid",)):
+        yield _build_facts(_("Errands between neighbours"), errands)
+    if visits := registry.list_facts(situation, ("visits", "search")):
+        yield _build_facts(_("Visits to the site"), visits)
+
+
+def _build_facts(title: str, facts: Sequence[Fact]) -> Part:
     rows = [
-        [str(fact.what), f"{formats.number_format(round(fact.figure, 1))} {fact.unit}".strip()]
-        for fact in (*workspace_debrief.list_people_facts(room), *workspace_debrief.list_shelter_facts(room))
+        [capfirst(str(fact.what)), f"{formats.number_format(round(fact.figure, 1))} {fact.unit}".strip()]
+        for fact in facts
         if fact.figure is not None
     ]
-    return _build_table(_("Human impact"), {_("Indicator"): 3, _("Value"): 1}, rows)
+    return _build_table(title, {_("Indicator"): 3, _("Value"): 1}, rows)
 
 
 def _build_emergencies(room: Room) -> Part:

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from boucle.before.plans.models import Activation, Recipient
+from boucle.commons.moderation.queries import delays
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Room
 from boucle.foundation.core import clock, formatting
@@ -27,8 +28,8 @@ class Shortfall:
 
 
 def list_shortfalls(room: Room) -> list[Shortfall]:
-    """Return what the crisis team missed: silent members, unread injects, then tasks."""
-    return [*_iter_silent_team(room), *_iter_unread_injects(room), *_iter_tasks(room)]
+    """Return what the crisis team missed: silent members, unread injects, tasks, then listings."""
+    return [*_iter_silent_team(room), *_iter_unread_injects(room), *_iter_tasks(room), *_iter_listings(room)]
 
 
 def find_end(room: Room) -> datetime:
@@ -78,3 +79,16 @@ def _iter_tasks(room: Room) -> Iterator[Shortfall]:
             continue
         is_from_plan = task.origin is not None and task.origin.kind == "section"
         yield Shortfall(task.title, status, reverse("tasks:task", args=[task.uid]), task.role, is_from_plan)
+
+
+def _iter_listings(room: Room) -> Iterator[Shortfall]:
+    """A listing that was never published is named by its reference: nobody has checked that its title can be shared."""
+    for listing, waited, is_decided in delays.list_late(room.situation):
+        status = _("decided after %(delay)s") if is_decided else _("no decision in %(delay)s")
+        name = listing.title if listing.published_at and not listing.erased_at else listing.reference
+        yield Shortfall(
+            _("Listing “%(title)s”") % {"title": name},
+            status % {"delay": formatting.format_elapsed(waited)},
+            reverse("moderation:item", args=[listing.reference]),
+            listing.theme.name if listing.theme else "",
+        )

@@ -8,6 +8,7 @@ from django.db import connection
 from boucle.after.lessons.engine.medians import compute_histogram_median
 from boucle.after.lessons.enums import Speaker, Stage
 from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory
 
 
@@ -71,11 +72,12 @@ class LoopStats:
         return max(known)[1] if known else None
 
 
-def get_loop_stats(place: Territory) -> LoopStats:
+def get_loop_stats(place: Territory, *, for_staff: bool = False) -> LoopStats:
+    """Staff also count the lessons that are not published, which may already have changed the plan."""
+    now = connection.ops.adapt_datetimefield_value(clock.now())
+    also = State.PROPOSED if for_staff else State.PUBLISHED
     with connection.cursor() as cursor:
-        cursor.execute(
-            _build_loop_sql(), {"place": place.pk, "now": connection.ops.adapt_datetimefield_value(clock.now())}
-        )
+        cursor.execute(_build_loop_sql(), {"place": place.pk, "now": now, "also": also.value})
         rows = cursor.fetchall()
     figures: dict[str, dict[str, int]] = defaultdict(dict)
     for what, key, number in rows:
@@ -129,7 +131,7 @@ WITH lesson AS (
          l.verified_on, COALESCE(l.reopened_on, l.analysed_on) AS begun_on,
          COALESCE(l.decided_on, l.refused_on) AS settled_on
   FROM lessons_lesson l CROSS JOIN lifecycle_contribution c
-  WHERE c.id = l.contribution_id AND c.state = 'published' AND {IN_TERRITORY_SQL}
+  WHERE c.id = l.contribution_id AND c.state IN ('published', %(also)s) AND {IN_TERRITORY_SQL}
 ),
 testimony AS (
   SELECT t.contribution_id AS id, t.speaker

@@ -26,7 +26,8 @@ def loop_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _build_loop_context(request: HttpRequest, place: Territory) -> dict[str, Any]:
-    counts = queries.get_loop_stats(place)
+    can_manage = rules.can_manage(place.pk, request.user)
+    counts = queries.get_loop_stats(place, for_staff=can_manage)
     return {
         "place": place,
         "loop": counts,
@@ -35,7 +36,7 @@ def _build_loop_context(request: HttpRequest, place: Territory) -> dict[str, Any
         "bottlenecks": summary.list_bottlenecks(counts),
         "health": summary.list_health_indicators(counts),
         "example": lessons_queries.list_public_lessons(place).filter(stage=Stage.VERIFIED).first(),
-        "can_manage": rules.can_manage(place.pk, request.user),
+        "can_manage": can_manage,
     }
 
 

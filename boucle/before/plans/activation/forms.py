@@ -1,6 +1,5 @@
 """Forms for scenarios, injects, activations and debriefs."""
 
-from datetime import timedelta
 from typing import Any
 
 from django import forms
@@ -8,7 +7,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.before.plans.activation import queries
-from boucle.before.plans.activation.actions.activations import ALLOWED_NATURES
 from boucle.before.plans.activation.actions.debriefs import DEBRIEF_TEXT_FIELDS, get_debrief_version
 from boucle.before.plans.enums import DebriefFormat, Hazard
 from boucle.before.plans.models import Debrief, Inject, Measure, Plan, Scenario, Section
@@ -17,11 +15,9 @@ from boucle.foundation.core.countries.widgets import HazardSelect
 from boucle.foundation.core.fields import DateField, DateTimeField, textarea
 from boucle.foundation.core.form_keys import FormKeyField
 from boucle.foundation.core.forms import ModelForm
-from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Template
 
-DEFAULT_REVIEW_DAYS = 7
 MAX_PEOPLE = 5000
 NATURE_CHOICES = {
     Nature.EXERCISE: gettext_lazy("Exercise: flagged on every page, excluded from public lists and open data"),
@@ -32,10 +28,12 @@ MAX_EXERCISE_MINUTES = 14 * 24 * 60
 
 
 class ActivateForm(forms.Form):
+    """The fields that a scenario's released page posted. The page that starts a crisis has replaced it."""
+
     nature = forms.TypedChoiceField(
         coerce=Nature,
         label=gettext_lazy("Type"),
-        choices=[(choice.value, NATURE_CHOICES[choice]) for choice in ALLOWED_NATURES],
+        choices=[(choice.value, NATURE_CHOICES[choice]) for choice in NATURE_CHOICES],
         widget=forms.RadioSelect,
     )
     name = forms.CharField(
@@ -54,16 +52,6 @@ class ActivateForm(forms.Form):
     )
     plays_alone = forms.BooleanField(label=gettext_lazy("In an exercise, play injects automatically"), required=False)
     form_key = FormKeyField()
-
-    def __init__(self, *args: Any, scenario: Scenario, **options: Any) -> None:
-        end = clock.today() + timedelta(days=DEFAULT_REVIEW_DAYS)
-        name = situations_queries.build_default_name(scenario.name, scenario.plan.territory)
-        initial = {"name": name, "end_review_on": end, "plays_alone": True}
-        options["initial"] = initial
-        super().__init__(*args, **options)
-        self.fields["nature"].error_messages["required"] = _(
-            "Select whether it is an exercise, a real situation or a planned event."
-        )
 
     def clean_end_review_on(self) -> Any:
         day = self.cleaned_data["end_review_on"]

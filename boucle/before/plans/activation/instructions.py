@@ -3,7 +3,6 @@
 import re
 
 from boucle.before.plans.interview import model_text
-from boucle.before.plans.models import Scenario
 from boucle.foundation.core.text import fold
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Template
@@ -19,8 +18,3 @@ def list_first_instructions(*, territory: Territory, template: Template | None, 
 def find_named_hazard(name: str) -> str:
     topics = {code: each["topic"] for code, each in model_text.load("hazards").items() if "topic" in each}
     return next((code for code, topic in topics.items() if re.search(topic, fold(name))), "")
-
-
-def list_scenario_instructions(scenario: Scenario, name: str) -> list[str]:
-    territory = scenario.plan.territory
-    return list_first_instructions(territory=territory, template=scenario.template, hazard=scenario.hazard, name=name)

@@ -3,7 +3,6 @@
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
-from uuid import UUID
 
 from django.db.models import Count, F, Max, Q, QuerySet
 from django.urls import reverse
@@ -78,14 +77,14 @@ def list_scenarios(plan: Plan) -> list[Scenario]:
     return list(annotated.order_by("name", "id"))
 
 
-def find_activation_by_key(key: UUID | None) -> Activation | None:
-    activations = Activation.objects.select_related("situation", "scenario__plan__territory")
-    return activations.filter(situation__form_key=key).first() if key else None
-
-
 def list_active_measures(scenario: Scenario) -> QuerySet[Measure]:
     measures = scenario.measures.filter(ACTIVE_MEASURES).select_related("section__contribution")
     return measures.order_by(*MEASURE_ORDERING)
+
+
+def list_card_steps(plan: Plan) -> QuerySet[Measure]:
+    steps = Measure.objects.filter(ACTIVE_MEASURES, section__plan=plan, card__isnull=False, section__hazard="")
+    return steps.select_related("section__contribution").order_by(*MEASURE_ORDERING)
 
 
 def list_measure_choices(plan: Plan) -> list[tuple[Section, list[Measure]]]:

@@ -63,14 +63,6 @@ class ListedPerson:
         return fold(measure.role) in self.names or measure.discipline in self.disciplines
 
 
-def count_emails(plan: Plan, by: User) -> int:
-    """Return how many emails an activation by this user would queue."""
-    addresses = {user.email.casefold() for user in list_crisis_staff(plan, plan.territory)} | {
-        each.email for each in list_people(plan)
-    }
-    return len(addresses - {"", by.email.casefold()})
-
-
 def find_own_plan(territory: Territory) -> Plan | None:
     """Return the territory's plan that has the largest directory.
 

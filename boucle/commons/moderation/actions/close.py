@@ -1,6 +1,6 @@
 """Close a situation (a crisis or an exercise), then archive or hand over each of its fiches (contributions).
 
-A fiche that is *handed over* is detached from the situation and stays in use. A snapshot of each published fiche is
+A fiche that is *handed over* stays in use, and in the situation's figures. A snapshot of each published fiche is
 saved for the situation's downloadable archive. Each fiche is processed in its own transaction, so the worker can resume
 after a crash.
 """
@@ -117,10 +117,10 @@ def _create_archive_row(situation: Situation, contribution: Contribution) -> Non
 
 def _hand_over_fiche(contribution: Contribution) -> None:
     """Detach a fiche from its situation, restarting its review date and contact retention from today."""
-    contribution.situation = None
+    lifecycle_actions.leave_situation(contribution)
     if contribution.state == State.PUBLISHED:
         contribution.review_on = clock.today() + DEFAULT_REVIEW_PERIOD
-    contribution.save(update_fields=["situation", "review_on"])
+    contribution.save(update_fields=["situation", "review_on", "review_asked_at"])
     contribution.contacts.exclude(keep_until=contact.RETAIN_INDEFINITELY).update(
         keep_until=contact.compute_retention_date(contribution)
     )

@@ -1,11 +1,11 @@
 """Ask authors to confirm that their published fiches are still true, and archive the fiches left unconfirmed."""
 
 from datetime import date, timedelta
-from itertools import islice
 from uuid import UUID
 
 from django.conf import settings
 from django.core import signing
+from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
@@ -19,7 +19,6 @@ from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.enums import Origin, Reason, State, Verb
 from boucle.foundation.lifecycle.models import MANAGED_PREFIX, Contribution
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 
 MAX_NOTICE_DAYS = 7
@@ -27,6 +26,7 @@ GRACE_PERIOD = timedelta(days=14)
 LINK_MAX_AGE = timedelta(days=120)  # lasts beyond the archiving date, so that the link can also restore the fiche
 SALT = "boucle.still-true"
 BATCH_SIZE = 500
+MAX_ASKED = 5000  # fiches read in one run, to find those of BATCH_SIZE authors
 
 
 def _select_due(until: date) -> QuerySet[Contribution]:
@@ -45,27 +45,31 @@ def _select_due(until: date) -> QuerySet[Contribution]:
 def send_review_requests() -> int:
     """Email the authors of fiches due for review within a week, and return the number of fiches.
 
-    One email is sent per fiche and review date. The email is not sent before half of the review interval has passed,
-    because in a crisis the interval may be shorter than a week.
+    Nobody is asked before half of the review interval has passed, because in a crisis it may be shorter than a week.
     """
     today = clock.today()
     is_due = Q(review_on__lte=today)
     for left in range(1, MAX_NOTICE_DAYS + 1):
         is_due |= Q(review_on=today + timedelta(days=left), verified_at__date__lte=today - timedelta(days=left))
-    contributions = _select_due(today + timedelta(days=MAX_NOTICE_DAYS)).filter(
-        is_due, review_on__gte=today - GRACE_PERIOD
-    )
-    # Leave out the fiches that will get no email. They would otherwise fill every batch.
-    reachable = contributions.filter(messages_actions.match_emailable_author())
-    recent = OutgoingEmail.objects.filter(template=Template.STILL_TRUE, created_at__gte=clock.now() - 2 * GRACE_PERIOD)
-    sent = set(recent.values_list("dedupe", flat=True))
-    unsent = (each for each in reachable.iterator() if messages_actions.build_review_request_key(each) not in sent)
-    due = list(islice(unsent, BATCH_SIZE))
-    for contribution in due:
-        _send_review_request(contribution)
+    contributions = _select_due(today + timedelta(days=MAX_NOTICE_DAYS))
+    count = _ask_authors(contributions.filter(is_due, review_on__gte=today - GRACE_PERIOD))
     for batch in _select_orphans().order_by().values_list("territory", "theme", "review_on").distinct():
         _ask_referents(*batch)
-    return len(due)
+    return count
+
+
+def _ask_authors(contributions: QuerySet[Contribution]) -> int:
+    """Send one email to each author who was not yet asked about these fiches, and return the number of fiches."""
+    unasked = contributions.filter(messages_actions.match_emailable_author(), review_asked_at=None)
+    groups = messages_actions.group_by_author(unasked[:MAX_ASKED])[:BATCH_SIZE]
+    for own in groups:
+        last_day = max(clock.today(), min(each.review_on or clock.today() for each in own))
+        paths = {each: build_confirmation_path(each) for each in own}
+        with transaction.atomic():
+            email = messages_actions.send_review_request(paths=paths, leaves_on=last_day + GRACE_PERIOD)
+            asked = Contribution.objects.filter(pk__in=[each.pk for each in own])
+            asked.update(review_asked_at=email.created_at if email else None)
+    return sum(map(len, groups))
 
 
 def _select_orphans() -> QuerySet[Contribution]:
@@ -102,24 +106,14 @@ def compute_request_date(contribution: Contribution) -> date:
     return contribution.review_on - timedelta(days=max(0, min(MAX_NOTICE_DAYS, interval_days // 2)))
 
 
-def _send_review_request(contribution: Contribution) -> OutgoingEmail | None:
-    assert contribution.review_on is not None, "a public fiche has its next review"
-    leaves_on = max(contribution.review_on, clock.today()) + GRACE_PERIOD
-    return messages_actions.send_review_request(
-        contribution=contribution, path=build_confirmation_path(contribution), leaves_on=leaves_on
-    )
-
-
 def archive_unconfirmed() -> int:
     """Archive the fiches that are still unconfirmed two weeks after their review date, and return the count.
 
     The author, or else the theme's referents, always get two weeks' notice, even if the server was down.
     """
-    unconfirmed = [
-        contribution
-        for contribution in _select_due(clock.today() - GRACE_PERIOD)[:BATCH_SIZE]
-        if _send_notice_and_check_elapsed(contribution)
-    ]
+    overdue = _select_due(clock.today() - GRACE_PERIOD)
+    _ask_authors(overdue)
+    unconfirmed = [contribution for contribution in overdue[:BATCH_SIZE] if _has_notice_elapsed(contribution)]
     for contribution in unconfirmed:
         with use_language(contribution.language):
             note = _("Archived automatically because it was not confirmed. One click restores it.")
@@ -127,11 +121,16 @@ def archive_unconfirmed() -> int:
     return len(unconfirmed)
 
 
-def _send_notice_and_check_elapsed(contribution: Contribution) -> bool:
-    """Queue the review request if it is missing, and return whether its notice period is over."""
-    email = _send_review_request(contribution)
-    email = email or _ask_referents(contribution.territory_id, contribution.theme_id, contribution.review_on)
-    return email is None or email.created_at <= clock.now() - GRACE_PERIOD
+def _has_notice_elapsed(contribution: Contribution) -> bool:
+    """Return whether its author, or else its referents, were asked two weeks ago, or nobody can be asked."""
+    asked_at = contribution.review_asked_at
+    if asked_at is None and messages_actions.group_by_author([contribution]):
+        return False  # they are in the next batch
+    if asked_at is None and (
+        email := _ask_referents(contribution.territory_id, contribution.theme_id, contribution.review_on)
+    ):
+        asked_at = email.created_at
+    return asked_at is None or asked_at <= clock.now() - GRACE_PERIOD
 
 
 def build_confirmation_path(contribution: Contribution) -> str:

@@ -11,17 +11,23 @@ from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.urls import reverse
+from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import actions as accounts_actions
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import form_keys
-from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.core.languages import site_gettext, site_language
+from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations import queries
-from boucle.foundation.situations.enums import Phase
+from boucle.foundation.situations.enums import PUBLIC_NATURES, Phase
 from boucle.foundation.situations.events import action_recorded
 from boucle.foundation.situations.models import Situation, Template, Theme
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 
@@ -49,27 +55,37 @@ def activate(
     is_replay = form_keys.find_replay(Situation, form_key) is not None
     situation = situations_actions.activate(territory=territory, by=by, template=template, form_key=form_key, **fields)
     if not is_replay:
-        for invitee in guests:
-            _invite(by, territory, invitee)
+        invite_referents(territory=territory, by=by, guests=guests)
     return situation
 
 
-@transaction.atomic
-def open_situation(
-    *,
-    territory: Territory,
-    by: User,
-    guests: Sequence[Invitee],
-    form_key: UUID | None,
-    **fields: Unpack[queries.SituationFields],
-) -> Situation:
-    """Activate a situation without a plan, and begin its log with the opening."""
-    is_replay = form_keys.find_replay(Situation, form_key) is not None
-    situation = activate(territory=territory, by=by, guests=guests, form_key=form_key, **fields)
-    if not is_replay:
-        text = site_gettext("“%(name)s” is open.") % {"name": situation.name}
-        action_recorded.send(sender=None, situation=situation, text=text, user=by)
-    return situation
+def invite_referents(*, territory: Territory, by: User, guests: Sequence[Invitee]) -> None:
+    for invitee in guests:
+        _invite(by, territory, invitee)
+
+
+def notify_referents(*, situation: Situation, by: User) -> None:
+    """Tell the referents of a public crisis's themes that its directory is open. The call-out leaves them out."""
+    if situation.nature not in PUBLIC_NATURES:
+        return
+    offered = [theme for branch in queries.list_offered_themes(situation) for theme in branch.list_themes()]
+    scopes = Scope.objects.filter(
+        territories_queries.match_within([situation.territory_id]),
+        accounts_queries.match_right(Right.DECIDE),
+        theme__in=offered,
+        user__is_active=True,
+    )
+    with site_language():
+        subject = _("The help directory is open: %(name)s") % {"name": situation.name}
+        text = _("%(name)s: you review the listings of your theme, within %(hours)d hours.")
+        messages_actions.notify(
+            to=[scope.user for scope in scopes.select_related("user") if not situation.spares(scope.territory)],
+            key=f"directory-open:{situation.pk}",
+            text=text % {"name": situation.name, "hours": situation.decision_hours},
+            path=reverse("moderation:pending"),
+            email=messages_actions.Email(subject, context={"territory_id": situation.territory_id}),
+            by=by,
+        )
 
 
 def _invite(by: User, territory: Territory, invitee: Invitee) -> None:

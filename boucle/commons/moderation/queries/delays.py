@@ -3,8 +3,8 @@
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime
-from typing import Any
+from datetime import datetime, timedelta
+from typing import Any, NamedTuple
 
 from django.db.models import (
     BigIntegerField,
@@ -22,12 +22,13 @@ from django.db.models import (
     Window,
 )
 from django.db.models.functions import Greatest, RowNumber
-from django.db.models.lookups import GreaterThanOrEqual
+from django.db.models.lookups import GreaterThan, GreaterThanOrEqual
 
-from boucle.commons.moderation.queries.stats import WEEK, Scope, match_scope
+from boucle.commons.moderation.queries.stats import WEEK, Scope, match_scope, match_within_period, select_contributions
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.enums import State, Verb
-from boucle.foundation.lifecycle.models import Transition
+from boucle.foundation.lifecycle.enums import Origin, State, Verb
+from boucle.foundation.lifecycle.models import Contribution, Transition
+from boucle.foundation.situations.models import Situation
 
 FIRST_DECISIONS = (Verb.PUBLISH, Verb.REJECT, Verb.RETURN, Verb.MERGE)
 
@@ -60,6 +61,34 @@ class DelayPercentiles:
     p90: int | None
 
 
+class LateListing(NamedTuple):
+    contribution: Contribution
+    waited: timedelta
+    is_decided: bool
+
+
+def list_late(situation: Situation) -> list[LateListing]:
+    """Return the fiches that waited for a first decision longer than the situation allows, the longest first."""
+    scope = Scope(situation.territory, situation)
+    limit = timedelta(hours=situation.decision_hours)
+    end = situation.closed_at or clock.now()
+    decided = _select_first_decisions(scope, situation.activated_at).filter(
+        GreaterThan(F("seconds"), limit.total_seconds())
+    )
+    late = [
+        LateListing(each.contribution, each.at - each.contribution.created_at, True)
+        for each in decided.select_related("contribution__theme")
+    ]
+    ended = Transition.objects.filter(
+        contribution=OuterRef("pk"), verb__in=(*FIRST_DECISIONS, Verb.WITHDRAW), at__lte=end
+    )
+    undecided = select_contributions(scope).filter(
+        ~Exists(ended), created_at__range=(situation.activated_at, end - limit), erased_at=None
+    )
+    late += [LateListing(each, end - each.created_at, False) for each in undecided.select_related("theme")]
+    return sorted(late, key=lambda each: each.waited, reverse=True)
+
+
 def list_recent_decisions(scope: Scope) -> list[Decision]:
     """Return the first decision on each fiche, for the decisions of the last two weeks."""
     now = clock.now()
@@ -82,13 +111,18 @@ def compute_delay_percentiles(scope: Scope, since: datetime) -> DelayPercentiles
 
 
 def _select_first_decisions(scope: Scope, since: datetime) -> QuerySet[Transition]:
-    """Select each fiche's first decision, if it was made after `since`. The delay is annotated as `seconds`."""
+    """Select each fiche's first decision, if it was made after `since`. The delay is annotated as `seconds`.
+
+    Imported fiches are left out: they are usually published by the import itself, and no author waits for them.
+    """
     earlier = Transition.objects.filter(
         contribution=OuterRef("contribution"), number__lt=OuterRef("number"), verb__in=FIRST_DECISIONS
     )
     queryset = Transition.objects.filter(
         match_scope(scope, "contribution__"),
+        match_within_period(scope.situation, "at"),
         ~Exists(earlier),
+        ~Q(contribution__origin=Origin.IMPORT),
         at__gte=since,
         source=State.PROPOSED,
         verb__in=FIRST_DECISIONS,

@@ -1,6 +1,6 @@
 """Select the fiches (contributions) affected by closing a situation; build the closing preview, report and archive.
 
-At closing, each fiche is either archived or *handed over*: detached from the situation and kept in use.
+At closing, each fiche is either archived or *handed over*: kept in use outside any situation.
 """
 
 from dataclasses import dataclass, field
@@ -10,11 +10,13 @@ from django.db.models import Count, Q, QuerySet
 
 from boucle.commons.moderation.queries import dashboard, stats
 from boucle.commons.moderation.queries.stats import Scope
+from boucle.commons.search.counts.queries import count_visits
 from boucle.foundation.lifecycle.enums import KINDS_SURVIVING_CLOSURE, State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import ArchiveRow, Situation, Theme
+from boucle.foundation.territories.enums import Level
 
 LIVE_STATES = (State.PROPOSED, State.RETURNED, State.PUBLISHED)
 MAX_LISTED_FICHES = 200  # with more, the page would be too heavy, so fiches are chosen by theme only
@@ -116,12 +118,15 @@ def build_report(situation: Situation) -> dict[str, Any]:
     """Return the closing statistics as JSON values; delays are in seconds."""
     scope = Scope(situation.territory, situation)
     contributions = stats.select_contributions(scope)
+    is_taken_over = stats.match_taken_over(situation)
+    was_published = Q(published_at__isnull=False) & stats.match_within_period(situation, "published_at")
     counted = contributions.aggregate(
-        proposed=Count("id"),
-        published=Count("id", filter=Q(published_at__isnull=False)),
+        proposed=Count("id", filter=~is_taken_over),
+        taken_over=Count("id", filter=is_taken_over),
+        published=Count("id", filter=was_published),
         rejected=Count("id", filter=Q(state=State.REJECTED)),
         withdrawn=Count("id", filter=Q(state=State.WITHDRAWN)),
-        communes=Count("territory", distinct=True, filter=Q(published_at__isnull=False)),
+        communes=Count("territory", distinct=True, filter=was_published & Q(territory__level=Level.COMMUNE)),
     )
     delay = dashboard.compute_delay_since(scope, situation.activated_at)
     return {
@@ -129,14 +134,15 @@ def build_report(situation: Situation) -> dict[str, Any]:
         "decided": delay.decided,
         "median": delay.median,
         "ninth": delay.p90,
-        "themes": _count_published_by_theme(contributions),
+        "themes": _count_published_by_theme(contributions.filter(was_published)),
+        "visits": count_visits(situation),
     }
 
 
 def _count_published_by_theme(contributions: QuerySet[Contribution]) -> list[list[Any]]:
     roots = dashboard.map_root_themes(situations_queries.get_theme_tree())
     counts: dict[str, int] = {}
-    counted = contributions.filter(published_at__isnull=False).values_list("theme").annotate(amount=Count("id"))
+    counted = contributions.values_list("theme").annotate(amount=Count("id"))
     for theme_id, amount in counted:
         root = roots.get(theme_id or 0)
         slug = root.slug if root else ""

@@ -30,6 +30,8 @@ class SituationCounts:
     """
 
     proposed: int
+    taken_over: int
+    published: int
     decisions: dict[str, int]
     delay: DelayStats
     waiting: WaitingCounts
@@ -41,14 +43,23 @@ def compute_situation_counts(situation: Situation) -> SituationCounts | None:
     scope = Scope(situation.territory, situation)
     active_communes = Count("territory", distinct=True, filter=Q(territory__level=Level.COMMUNE))
     rows = Contribution.objects.filter(stats.match_territory_and_situation(scope))
-    submitted = rows.aggregate(proposed=Count("id", filter=stats.match_fiches()), active=active_communes)
-    if not submitted["proposed"]:
+    is_fiche = stats.match_fiches()
+    was_published = Q(published_at__isnull=False) & stats.match_within_period(situation, "published_at")
+    submitted = rows.aggregate(
+        all=Count("id", filter=is_fiche),
+        taken_over=Count("id", filter=is_fiche & stats.match_taken_over(situation)),
+        published=Count("id", filter=is_fiche & was_published),
+        active=active_communes,
+    )
+    if not submitted["all"]:
         return None
     communes = Territory.objects.filter(
         level=Level.COMMUNE, pk__in=stats.select_descendant_ids(scope.territory)
     ).count()
     return SituationCounts(
-        proposed=submitted["proposed"],
+        proposed=submitted["all"] - submitted["taken_over"],
+        taken_over=submitted["taken_over"],
+        published=submitted["published"],
         decisions=_count_decisions_by_verb(scope, situation),
         delay=dashboard.compute_delay_since(scope, situation.activated_at),
         waiting=stats.count_waiting(scope),
@@ -60,6 +71,7 @@ def compute_situation_counts(situation: Situation) -> SituationCounts | None:
 def _count_decisions_by_verb(scope: Scope, situation: Situation) -> dict[str, int]:
     steps = Transition.objects.filter(
         stats.match_scope(scope, "contribution__"),
+        stats.match_within_period(situation, "at"),
         at__gte=situation.activated_at,
         source=State.PROPOSED,
         verb__in=delays.FIRST_DECISIONS,
@@ -85,6 +97,8 @@ def _list_decision_figures(counts: SituationCounts) -> list[tuple[object, float 
     refused = by_verb.get(Verb.REJECT, 0) + by_verb.get(Verb.MERGE, 0)
     return [
         (_("Listings submitted"), counts.proposed, ""),
+        *([(_("Listings taken over from an earlier crisis"), counts.taken_over, "")] if counts.taken_over else []),
+        (_("Listings published"), counts.published, ""),
         (_("Moderation decisions"), sum(by_verb.values()), ""),
         (_("Decisions: published"), by_verb.get(Verb.PUBLISH, 0), ""),
         (_("Decisions: refused with a reason, or merged"), refused, ""),

@@ -78,21 +78,35 @@ class ClosingSummary:
 
 
 def build_closing_summary(situation: Situation) -> ClosingSummary:
-    report = situation.report
-    named = {
-        theme.slug: theme
-        for theme in situations_queries.list_themes_by_slug([slug for slug, _amount in report.get("themes", ())])
-    }
+    report = _correct_report(situation)
     remaining = 0 if situation.settled_at else moderation_situation.count_remaining(situation)
     return ClosingSummary(
         report=report,
         median=_to_timedelta(report.get("median")),
         p90=_to_timedelta(report.get("ninth")),
-        themes=[(named.get(slug), amount) for slug, amount in report.get("themes", ())],
+        themes=_name_themes(report),
         archived=moderation_situation.select_archive(situation).count(),
         remaining=remaining,
         done=max(0, report.get("live", 0) - remaining),
     )
+
+
+def count_published_by_theme(situation: Situation) -> list[tuple[Theme | None, int]]:
+    return _name_themes(situation.report if situation.is_closed else moderation_situation.build_report(situation))
+
+
+def _name_themes(report: dict[str, Any]) -> list[tuple[Theme | None, int]]:
+    counts = report.get("themes", ())
+    named = {theme.slug: theme for theme in situations_queries.list_themes_by_slug(slug for slug, _amount in counts)}
+    return [(named.get(slug), amount) for slug, amount in counts]
+
+
+def _correct_report(situation: Situation) -> dict[str, Any]:
+    """Count again, in a report of release 0.6 or earlier, what took in imports and the group itself."""
+    if "taken_over" in situation.report:
+        return dict(situation.report)
+    counted = moderation_situation.build_report(situation)
+    return {**situation.report, **{name: counted[name] for name in ("communes", "median", "ninth", "visits")}}
 
 
 def _to_timedelta(seconds: int | None) -> timedelta | None:

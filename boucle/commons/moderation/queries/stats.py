@@ -9,6 +9,7 @@ from django.db.models import BigIntegerField, Count, ExpressionWrapper, F, Outer
 from django.db.models.lookups import Exact
 
 from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import DEFAULT_DECISION_HOURS, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
@@ -28,7 +29,7 @@ UNASSIGNED = Q(asked_territory__isnull=True)
 class Scope:
     """The contributions to count: those of a territory and its descendants.
 
-    With a `situation`, include only that situation's contributions. Otherwise include all but exercises and tests.
+    With a `situation`, include only those that serve or served it. Otherwise include all but exercises and tests.
     """
 
     territory: Territory
@@ -37,6 +38,11 @@ class Scope:
     @property
     def decision_hours(self) -> int:
         return self.situation.decision_hours if self.situation else DEFAULT_DECISION_HOURS
+
+    @cached_property
+    def has_former(self) -> bool:
+        """Return whether some contributions have left the situation. Without any, its queries use a simpler index."""
+        return self.situation is not None and self.situation.former_contributions.exists()
 
     @cached_property
     def is_small(self) -> bool:
@@ -77,11 +83,24 @@ def match_territory_and_situation(scope: Scope, path: str = "") -> Q:
         in_territory = Q(territories_queries.match_within([scope.territory.pk], f"{path}territory"))
     if scope.situation is None:
         return in_territory & Q(**{f"{path}nature__in": PUBLIC_NATURES})
+    if scope.has_former:
+        return in_territory & lifecycle_queries.match_serving(scope.situation, path)
     if not path:
         return in_territory & Q(situation=scope.situation)
     # `+ 0` stops the planner from using the situation index, so that it uses the timestamp index.
     plain = ExpressionWrapper(F(f"{path}situation") + 0, output_field=BigIntegerField())
     return in_territory & Q(Exact(plain, scope.situation.pk))
+
+
+def match_taken_over(situation: Situation) -> Q:
+    """Match the contributions that had served an earlier situation."""
+    served = Contribution.former_situations.through.objects.filter(situation__activated_at__lt=situation.activated_at)
+    return Q(pk__in=served.values("contribution"))
+
+
+def match_within_period(situation: Situation | None, field: str) -> Q:
+    """Leave out what was done, after its closing, to the contributions that outlived a situation."""
+    return Q(**{f"{field}__lte": situation.closed_at}) if situation and situation.closed_at else Q()
 
 
 def select_contributions(scope: Scope) -> QuerySet[Contribution]:
@@ -93,6 +112,8 @@ def select_in_territories(scope: Scope, places: Any) -> QuerySet[Contribution]:
     """Return the scope's contributions in `places`, a queryset of territory ids or an OuterRef."""
     rows = Contribution.objects.order_by()
     in_territory = rows.filter(territory=places) if isinstance(places, OuterRef) else rows.filter(territory__in=places)
+    if scope.situation is not None and scope.has_former:
+        return in_territory.filter(lifecycle_queries.match_serving(scope.situation))
     if scope.situation is not None:
         return in_territory.filter(situation=scope.situation)
     return in_territory.filter(nature__in=PUBLIC_NATURES)

@@ -1,4 +1,4 @@
-"""Coordinator views to list, activate and edit situations."""
+"""Coordinator views to edit situations."""
 
 from typing import Any
 
@@ -10,7 +10,6 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.moderation.actions import situation as moderation_situation
 from boucle.commons.moderation.forms import (
-    ActivateForm,
     EndReviewForm,
     PhaseForm,
     TextsForm,
@@ -21,7 +20,7 @@ from boucle.commons.moderation.views import situation_context
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, form_pages
 from boucle.foundation.guard.forms import copy_with_value
-from boucle.foundation.situations import queries, rules
+from boucle.foundation.situations import rules
 from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.models import Situation
 
@@ -31,37 +30,6 @@ def situation_list(request: MemberRequest, slug: str) -> HttpResponse:
     """Lead from this released URL to the list of crises and exercises."""
     situation_context.require_coordinator(request, slug)
     return redirect("crisis:rooms")
-
-
-@member_view("GET", "POST")
-def create_situation(request: MemberRequest, slug: str) -> HttpResponse:
-    """Choose a template, edit its texts and activate the situation."""
-    territory, user = situation_context.require_coordinator(request, slug)
-    template = queries.find_template(request.GET.get("template", ""))
-    if template is None and "template" not in request.GET and request.method != "POST":
-        return render(request, "moderation/situation_templates.html", {"templates": queries.list_templates()})
-    form = ActivateForm(
-        form_pages.get_post_data(request), initial=_build_initial(queries.build_template_fields(template, territory))
-    )
-    return form_pages.form_page(
-        request,
-        form,
-        save=lambda data: moderation_situation.open_situation(
-            territory=territory,
-            by=user,
-            guests=data["guests"],
-            form_key=data["form_key"],
-            **form.get_situation_fields(),
-        ),
-        success=lambda situation: _("“%(name)s” is open.") % {"name": situation.name},
-        next_url=lambda situation: reverse("moderation:situation", args=[territory.slug, situation.slug]),
-        template="moderation/situation_new.html",
-        get_context=lambda: {"template": template},
-    )
-
-
-def _build_initial(fields: Any) -> dict[str, Any]:
-    return {**fields, "themes": [theme.slug for theme in fields["themes"]]}
 
 
 @member_view("GET", "POST")

@@ -8,6 +8,7 @@ from boucle.commons.moderation import exports
 from boucle.commons.moderation.queries import situation as moderation_situation
 from boucle.commons.moderation.queries import situation_public, stats
 from boucle.commons.moderation.views import situation_context
+from boucle.commons.opendata.exports.responses import USED_COLUMNS
 from boucle.foundation.core import downloads, page_cache
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
@@ -45,8 +46,9 @@ def download_archive(
     situation = situation_context.get_visible_situation_or_404(territory, name)
     if not situation.is_closed or not moderation_situation.can_hand_over(situation) or extension not in exports.FORMATS:
         raise Http404
+    only_used = request.GET.get("columns") == USED_COLUMNS
     response = StreamingHttpResponse(
-        exports.stream_archive(moderation_situation.select_archive(situation), extension),
+        exports.stream_archive(moderation_situation.select_archive(situation), extension, only_used=only_used),
         content_type=exports.FORMATS[extension],
     )
     return downloads.as_file(response, f"{situation.slug}.{extension}")

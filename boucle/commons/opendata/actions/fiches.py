@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.opendata.actions import contacts
 from boucle.commons.opendata.actions.matching import FicheMatcher
+from boucle.commons.opendata.engine import synonyms
 from boucle.commons.opendata.engine.drafts import Draft
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
@@ -23,6 +24,7 @@ from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Origin, Reason, State
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories.models import Territory
 
 Content = dict[str, Any]
@@ -36,6 +38,7 @@ class RowResult:
     title: str = ""
     contribution: Contribution | None = None
     fields: Content | None = None  # what the preview shows
+    ignores_cells: bool = False  # so the notes on how they were read do not apply
 
 
 class FicheWriter:
@@ -51,6 +54,7 @@ class FicheWriter:
         self.by = lifecycle_rules.Principal(user=run.user, is_system=True)
         self.is_bulk = registry.get_kind(run.kind).build is not None
         self.closed_ids = set(run.followed.closed.values_list("pk", flat=True)) if run.followed else set()
+        self.is_own_export = synonyms.is_own_export(run.columns)
         self.pending: list[lifecycle_actions.Proposal] = []
 
     def save(
@@ -63,7 +67,7 @@ class FicheWriter:
             created = None if self.is_dry_run else self._create(draft, content, place, publishes=publishes)
             result = RowResult(Outcome.IMPORTED, "", content["title"], created)
         row.digest = "" if self.is_dry_run or result.outcome == Outcome.SKIPPED else digest
-        is_saved = result.outcome in (Outcome.IMPORTED, Outcome.REVISED)
+        is_saved = result.outcome in (Outcome.IMPORTED, Outcome.REVISED) and not result.ignores_cells
         return replace(result, message=f"{result.message} {notes}".strip()) if is_saved else result
 
     def flush(self) -> None:
@@ -123,6 +127,8 @@ class FicheWriter:
         self, row: ImportRow, fiche: Contribution, content: Content, draft: Draft, digest: str, *, publishes: bool
     ) -> RowResult:
         """Revise an already imported fiche and its private contact if its row has changed."""
+        if self._can_take_over(fiche):
+            return self._take_over(row, fiche, content, draft, digest, publishes=publishes)
         self._reopen(fiche)
         if fiche.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED) or fiche.merged_into_id:
             message = _("Already imported; status: %(state)s.") % {"state": fiche.get_state_display().lower()}
@@ -139,6 +145,31 @@ class FicheWriter:
             row.replaced_revision = number
         outcome = Outcome.REVISED if is_changed else result.outcome
         return replace(result, outcome=outcome, message=f"{result.message} {note}".strip())
+
+    def _can_take_over(self, fiche: Contribution) -> bool:
+        """Only a coordinator's own import brings back what a closing archived, and never into an exercise."""
+        situation = self.run.situation
+        is_real = situation is None or situation.nature in PUBLIC_NATURES
+        is_in_place = fiche.state != State.ARCHIVED and situation is None
+        is_live = fiche.state != State.ARCHIVED and fiche.situation_id is not None  # spares most rows a query
+        if is_in_place or is_live or self.run.user is None or self.run.followed or not is_real:
+            return False
+        return lifecycle_queries.select_reusable().filter(pk=fiche.pk).exists()
+
+    def _take_over(
+        self, row: ImportRow, fiche: Contribution, content: Content, draft: Draft, digest: str, *, publishes: bool
+    ) -> RowResult:
+        message = _("Taken over from an earlier crisis, to be checked.")
+        taken = RowResult(Outcome.REVISED, message, content["title"], fiche, ignores_cells=self.is_own_export)
+        if self.is_dry_run:
+            return taken
+        if not lifecycle_actions.take_over(contribution=fiche, into=self.run.situation, publishes=publishes):
+            return RowResult(Outcome.SKIPPED, lifecycle_rules.get_closed_message(), content["title"], fiche)
+        if self.is_own_export:  # the listing is at least as recent as its row in the archive
+            return taken
+        fiche.refresh_from_db()
+        result = self._update(row, fiche, content, draft, digest, publishes=publishes)
+        return replace(result, outcome=Outcome.REVISED, message=f"{message} {result.message}".strip())
 
     def _revise(
         self, fiche: Contribution, content: Content, draft: Draft, digest: str, *, publishes: bool

@@ -15,7 +15,7 @@ from boucle.commons.imports import sheets
 from boucle.commons.opendata.actions import contacts
 from boucle.commons.opendata.actions.doubts import RowChecker
 from boucle.commons.opendata.actions.fiches import FicheWriter, RowResult
-from boucle.commons.opendata.engine import cells, checks, drafts, mapping, privacy, schedules
+from boucle.commons.opendata.engine import cells, checks, drafts, mapping, privacy, schedules, synonyms
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
@@ -65,6 +65,7 @@ class RowImporter:
         self.labels = imports.get_column_targets(run.kind)
         headers = (files.normalize_header(column) for column, target in run.mapping.items() if target == "commune")
         is_official = run.territory.country == "FR" and any(map(checks.OFFICIAL_CODE_HEADER.search, headers))
+        is_official |= synonyms.is_own_export(run.columns)
         corrections = tuple(item for item in run.places.items() if item[1])
         self.communes = _get_resolver(run.uid, run.territory, corrections, is_official)
         self.checker = RowChecker(run, self.communes)

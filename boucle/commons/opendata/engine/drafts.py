@@ -17,6 +17,7 @@ SEPARATORS = {
     "text": "\n\n",
     "keywords": ", ",
     "theme": ", ",
+    "audiences": ", ",
     "contact_phone": ", ",
     "contact_email": ", ",
     "public_phone": ", ",

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from boucle.commons.imports.columns import Matcher
-from boucle.commons.opendata.engine import synonyms
+from boucle.commons.opendata.engine import ages, synonyms
 from boucle.foundation import files
 from boucle.foundation.core import text
 
@@ -27,7 +27,7 @@ SECOND_NAME = re.compile(r"nom \(\d+\)", re.IGNORECASE)  # the file reader renam
 
 
 def guess_columns(columns: Sequence[str], targets: Collection[str]) -> dict[str, str]:
-    if set(columns) >= synonyms.EXPORT_SIGNATURE:
+    if synonyms.is_own_export(columns):
         return {
             column: synonyms.EXPORT_MAPPING[column]
             for column in columns
@@ -137,6 +137,21 @@ def match_choices(source: str, offered: Mapping[str, Sequence[str]]) -> tuple[li
     is_label = any(files.normalize_header(source) in map(files.normalize_header, names) for names in offered.values())
     if not is_label and synonyms.NEGATION.search(files.normalize_header(source)):
         return [], [source]
+    if not is_label and ages.BANDS.keys() <= offered.keys() and (found := ages.read_ages(source)).bands:
+        return _match_with_ages(source, found, offered)
+    return _match_parts(source, offered)
+
+
+def _match_with_ages(
+    source: str, found: ages.Ages, offered: Mapping[str, Sequence[str]]
+) -> tuple[list[str], list[str]]:
+    """The cell counts as unmatched if its ages are narrower or wider than the bands, so that the text keeps them."""
+    others, unmatched = _match_parts(found.rest, offered)
+    others = [each for each in others if each != "young"]  # “enfants de 3 à 6 ans”: the ages say which
+    return [*others, *found.bands], [] if found.is_exact and not unmatched else [source]
+
+
+def _match_parts(source: str, offered: Mapping[str, Sequence[str]]) -> tuple[list[str], list[str]]:
     matched: dict[str, None] = {}
     unmatched = []
     for part in filter(None, map(str.strip, re.split(r"[,;/|\n]|\bet\b|\band\b", source))):

@@ -4,6 +4,7 @@ A *target* is the form field that a column fills. *Folded* text is in lower case
 """
 
 import re
+from collections.abc import Iterable
 
 from boucle.commons.imports import columns
 from boucle.foundation import files
@@ -52,7 +53,7 @@ HEADERS: dict[str, str] = {
     "variety": "variety",
     "side": "side|sens",
     "audiences": "audiences|public|publics|public cible|public vise|beneficiaires|pour qui|publics accueillis"
-    "|publics specifiquement adresses",
+    "|publics specifiquement adresses|age|ages|tranche d age|tranches d age|age des enfants|ages concernes|age range",
     "is_full": "is full|complet",
     "language": "langue|language|lang",
     # OpenStreetMap tags; unknown columns are ignored until the user maps them.
@@ -65,7 +66,7 @@ REMARK_HEADER = re.compile(r"observation|\bobs\b|remarque|comment|\bnotes?\b|pre
 GEOCODING_HEADER = re.compile(r"geocod|(precision|qualite) (de |du )?(la )?((geo)?loc|position|xy)")
 # These only help to find the header row. Remarks may say "vit seule, code 1234", so the user must map them.
 UNMAPPED_HEADERS = "commentaire|commentaires|notes|prenom|jours|heures|matin|apres midi"
-MULTI_COLUMN_TARGETS = frozenset({"text", "keywords", "address", "theme", "details", "contact_name"})
+MULTI_COLUMN_TARGETS = frozenset({"text", "keywords", "address", "theme", "details", "contact_name", "audiences"})
 
 # Patterns for the headers that HEADERS does not list. The first match gives the target, unless another column already
 # has that target. The target "" means that the column is ignored.
@@ -211,3 +212,7 @@ THEME_SYNONYMS: dict[str, str] = {
     "lieux-frais": "nature environnement biodiversite ecologie parc",
     "danger": "alerte abri abris danger risque",
 }
+
+
+def is_own_export(columns: Iterable[str]) -> bool:
+    return set(columns) >= EXPORT_SIGNATURE

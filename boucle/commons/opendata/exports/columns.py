@@ -1,6 +1,6 @@
 """Export columns, shared and per kind; listed in docs/reference/export-columns.md."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import lru_cache
 from operator import attrgetter
 from typing import Any
@@ -86,6 +86,14 @@ def list_columns() -> list[Column]:
     for column in sorted(named, key=attrgetter("added_on")):
         found.setdefault(column.name, column)
     return list(found.values())
+
+
+def list_names(kinds: Iterable[str] | None = None) -> tuple[str, ...]:
+    """Return the names of the columns that these kinds fill, or by default of those of all kinds."""
+    if kinds is None:
+        return tuple(column.name for column in list_columns())
+    filled = (name for kind in kinds for name in get_column_getters(kind)[0])
+    return tuple(dict.fromkeys([*(column.name for column in SHARED_COLUMNS), *filled]))
 
 
 @lru_cache

@@ -15,8 +15,11 @@ TRUSTED_COLUMNS = frozenset(
 )
 
 
-def stream(records: Iterable[Record], *, has_hxl: bool = False, is_for_excel: bool = False) -> Iterator[bytes]:
-    names = tuple(column.name for column in columns.list_columns())
+def stream(
+    records: Iterable[Record], *, has_hxl: bool = False, is_for_excel: bool = False, kind: str = ""
+) -> Iterator[bytes]:
+    """Stream the columns of every kind, in their released order, or with `kind` only those that it fills."""
+    names = columns.list_names([kind] if kind else None)
     formatters = {kind: _build_row_formatter(kind, names) for kind in registry.KINDS}
     headers = [names, [columns.HXL_TAGS.get(name, "") for name in names]] if has_hxl else [names]
     rows = chain(headers, (formatters[record.kind](record) for record in records))

@@ -21,6 +21,7 @@ from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.views import layout
 
+USED_COLUMNS = "used"  # the value of `columns` that leaves out those of the other kinds
 FORMATS = {
     "json": "application/json",
     "csv": csv_writer.CONTENT_TYPE,
@@ -46,13 +47,9 @@ def list_export_links(
 
     With `for_people`, the CSV link points to the variant that opens directly in Excel.
     """
-    for_spreadsheet = "1" if for_people else ""
+    options = {"csv": {"tableur": "1" if for_people else "", "columns": USED_COLUMNS}}
     return [
-        (
-            label,
-            search_filter.to_query(format=name, tableur=for_spreadsheet if name == "csv" else "", vue=""),
-            FORMATS[name],
-        )
+        (label, search_filter.to_query(format=name, vue="", **options.get(name, {})), FORMATS[name])
         for name, label in offered
     ]
 
@@ -106,9 +103,10 @@ def _json_response(request: HttpRequest, search_filter: BaseFilter) -> HttpRespo
 def _csv_response(request: HttpRequest, search_filter: BaseFilter) -> StreamingHttpResponse:
     has_hxl = "hxl" in request.GET
     is_for_excel = "tableur" in request.GET
+    kind = getattr(search_filter, "kind", "") if request.GET.get("columns") == USED_COLUMNS else ""
     return _attachment_response(
         csv_file.stream(
-            _prefetch_first(records.iter_records(search_filter)), has_hxl=has_hxl, is_for_excel=is_for_excel
+            _prefetch_first(records.iter_records(search_filter)), has_hxl=has_hxl, is_for_excel=is_for_excel, kind=kind
         ),
         search_filter,
         "csv",

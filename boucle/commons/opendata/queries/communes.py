@@ -37,7 +37,7 @@ class CommuneResolver:
     """
 
     def __init__(self, territory: Territory, corrections: Mapping[str, str], *, is_official: bool = False) -> None:
-        self.is_official = is_official  # the commune column holds INSEE codes, many of which are also postal codes
+        self.is_official = is_official  # the commune column holds official codes, many of which are also postal codes
         self.territory = territory
         self.corrections = corrections
         self.cache: dict[tuple[str, str], Resolution] = {}
@@ -63,8 +63,9 @@ class CommuneResolver:
         return [*filter(None, [official]), *(each.territory for each in self._search(cell) if each.is_exact)]
 
     def _match_cells(self, postal_code: str, name: str) -> Resolution:
-        if self.is_official and (commune := territories_queries.find_by_code(name.zfill(5))):
-            return self._choose([each for each in self._search(commune.name) if each.territory == commune])
+        if self.is_official and (place := territories_queries.find_by_code(name.zfill(5))):
+            is_inside = territories_queries.is_within(place.pk, self.territory.pk)
+            return Resolution(place.code) if is_inside else self._refuse(place.name)
         if found := LEADING_CODE.fullmatch(name):
             postal_code = postal_code or found[1]
             name = found[2]
@@ -106,6 +107,9 @@ class CommuneResolver:
             }
             return Resolution(code, guess if guessed_from else note)
         if candidates and not inside:
-            values = {"commune": candidates[0].label, "territory": self.territory.name}
-            return Resolution(error=_("%(commune)s is outside %(territory)s.") % values)
+            return self._refuse(candidates[0].label)
         return Resolution()
+
+    def _refuse(self, label: str) -> Resolution:
+        values = {"commune": label, "territory": self.territory.name}
+        return Resolution(error=_("%(commune)s is outside %(territory)s.") % values)

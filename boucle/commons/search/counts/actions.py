@@ -9,11 +9,11 @@ from typing import Any
 from django.db import connection, transaction
 from django.db.models import Count, Q, Sum
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext_lazy as _
 
 from boucle.commons.search import engine
+from boucle.commons.search.counts import queries
 from boucle.commons.search.enums import MIN_SEARCHERS
 from boucle.commons.search.models import EmptySearch, Searcher
 from boucle.foundation.core import clock, counters, text
@@ -112,6 +112,12 @@ def _upsert_counts(table: str, keys: tuple[str, ...], counts: Mapping[Any, int])
         cursor.executemany(sql, [(*key, number) for key, number in sorted(counts.items())])
 
 
+def list_visit_facts(situation: Situation) -> list[Fact]:
+    page = reverse("moderation:dashboard", args=[situation.territory.slug])
+    visits = queries.count_visits(situation)
+    return [Fact(_("Pages viewed by the public"), visits, "", page)] if visits else []
+
+
 def list_search_facts(situation: Situation) -> list[Fact]:
     """Return a situation's search statistics in one query.
 
@@ -140,8 +146,7 @@ def _count_empty_searches(situation: Situation) -> dict[str, int | None]:
     In the result, "all" is the number of searches, or None if there were none. "often" is the number of distinct
     queries made at least MIN_SEARCHERS times.
     """
-    last = timezone.localdate(situation.closed_at) if situation.closed_at else clock.today()
-    days = (timezone.localdate(situation.activated_at), last)
+    days = queries.get_days(situation)
     empty_searches = EmptySearch.objects.filter(territory__outward__outside=situation.territory_id, day__range=days)
     by_words = empty_searches.order_by().values("words").annotate(times=Sum("count"))
     return by_words.aggregate(all=Sum("times"), often=Count("words", filter=Q(times__gte=MIN_SEARCHERS)))

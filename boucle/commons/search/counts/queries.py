@@ -1,11 +1,17 @@
 """Query a territory's home page data (totals, counts by theme, latest fiches) and its page cache revision."""
 
 from dataclasses import dataclass
+from datetime import date
+
+from django.db.models import Sum
+from django.utils import timezone
 
 from boucle.commons.search.lists import conditions, pagination, parser, sorting
 from boucle.commons.search.lists.conditions import COUNT_LIMIT, fetch_rows
 from boucle.commons.search.lists.filters import Filter
 from boucle.commons.search.lists.projection import ListRow
+from boucle.commons.search.models import Visit
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -100,3 +106,16 @@ def get_revision(territory_id: int) -> int | None:
     """Return the territory's revision, a counter that increases whenever its cached pages become stale."""
     rows = fetch_rows("SELECT revision FROM territories_territory WHERE id = %s", [territory_id])
     return int(rows[0][0]) if rows else None
+
+
+def count_visits(situation: Situation) -> int:
+    """Count the public's page views on the days of a situation. Those of an exercise's days are unrelated to it."""
+    if situation.nature not in PUBLIC_NATURES:
+        return 0
+    visits = Visit.objects.filter(territory__outward__outside=situation.territory_id, day__range=get_days(situation))
+    return visits.aggregate(total=Sum("count"))["total"] or 0
+
+
+def get_days(situation: Situation) -> tuple[date, date]:
+    last = timezone.localdate(situation.closed_at) if situation.closed_at else clock.today()
+    return timezone.localdate(situation.activated_at), last

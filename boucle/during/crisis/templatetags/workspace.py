@@ -54,8 +54,8 @@ def list_register_urls(room: Room) -> str:
 
 
 @register.inclusion_tag("crisis/workspace/start_buttons.html")
-def start_buttons(user: User, has_menu: bool = False) -> dict[str, Any]:
-    return {"territories": _list_coordinated(user), "has_menu": has_menu}
+def start_buttons(user: User) -> dict[str, Any]:
+    return {"territories": _list_coordinated(user)}
 
 
 @register.inclusion_tag("crisis/workspace/home_buttons.html")

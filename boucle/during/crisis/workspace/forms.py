@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy
 from boucle.before.plans.activation.forms import NATURE_CHOICES
 from boucle.before.plans.models import Scenario
 from boucle.before.town.records.numbers import find_hall_number
-from boucle.commons.moderation.forms import CloseForm, IdSetField
+from boucle.commons.moderation.forms import CloseForm, GuestsField, IdSetField
 from boucle.during.crisis.alerts import initial_data
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.models import Shelter
@@ -35,14 +35,6 @@ from boucle.foundation.territories.models import Territory
 MAX_COMMUNE_CHECKBOXES = 80
 MAX_START_DELAY = timedelta(days=7)
 HAZARD_PREFIX = "hazard-"
-TEMPLATE_HAZARDS: dict[str, str] = {
-    "coupures-electricite": Hazard.SHEDDING,
-    "confinement-sanitaire": Hazard.HEALTH,
-    "inondation": Hazard.FLOOD,
-    "canicule": Hazard.HEAT,
-    "tempete-hiver": Hazard.STORM,
-    "accident-industriel": Hazard.INDUSTRY,
-}
 OTHER = "other"
 
 
@@ -125,7 +117,7 @@ class StartForm(forms.Form):
     )
     event = forms.ChoiceField(
         label=gettext_lazy("What is happening?"),
-        help_text=gettext_lazy("A scenario gives the plan’s tasks. A type of event gives only public instructions."),
+        help_text=gettext_lazy("It sets the plan’s tasks, the instructions to residents and the directory’s themes."),
         error_messages={"required": gettext_lazy("Choose a scenario, a type of event or “Something else”.")},
     )
     name = LineField(
@@ -152,7 +144,10 @@ class StartForm(forms.Form):
         required=False,
         allows_short=True,
     )
+    guests = GuestsField()
+    plays_by_hand = forms.BooleanField(label=gettext_lazy("In an exercise, play the injects myself"), required=False)
     distinct_from = forms.IntegerField(required=False, widget=forms.HiddenInput)
+    joins = forms.IntegerField(required=False, widget=forms.HiddenInput)  # the running crisis that takes the scenario
 
     def __init__(self, *args: Any, territory: Territory, scenarios: list[Scenario], **options: Any) -> None:
         super().__init__(*args, **options)
@@ -162,15 +157,18 @@ class StartForm(forms.Form):
             **{each.slug: each for each in templates},
         }
         groups: dict[str, list[tuple[str, str]]] = {}
-        planned = {each.template_id for each in scenarios}
+        planned = {each.hazard for each in scenarios if each.plan.territory_id == territory.pk}
         for key, event in self.events.items():
-            if isinstance(event, Template) and event.pk in planned:
-                continue  # skip it: a listed scenario already uses this template
+            if isinstance(event, Template) and event.content.get("hazard") in planned:
+                continue  # a listed scenario stands for it
             group = event.plan.name if isinstance(event, Scenario) else _("Without a scenario")
             groups.setdefault(group, []).append((key, str(event)))
         groups.setdefault(_("Without a scenario"), []).extend(_list_other_hazards(scenarios, templates))
         self.set_choices("event", [("", "—"), *groups.items(), (OTHER, _("Something else"))])
-        self.set_choices("nature", [(each, NATURE_CHOICES[each]) for each in (Nature.REAL, Nature.EXERCISE)])
+        self.set_choices(
+            "nature", [(each, NATURE_CHOICES[each]) for each in (Nature.REAL, Nature.EXERCISE, Nature.PLANNED)]
+        )
+        self._select_offered_event(scenarios, territory)
         field = self.fields["communes"]
         communes = territories_queries.list_communes(territory)
         assert isinstance(field, forms.ModelMultipleChoiceField)
@@ -184,6 +182,18 @@ class StartForm(forms.Form):
         elif hall := find_hall_number(territory):
             _name, self.fields["phone"].initial = hall
 
+    def _select_offered_event(self, scenarios: list[Scenario], territory: Territory) -> None:
+        """A link may name a template for which the list offers the plan's scenario."""
+        wanted = self.events.get(self.initial.get("event", ""))
+        hazard = wanted.content.get("hazard") if isinstance(wanted, Template) else None
+        own = (each for each in scenarios if each.hazard == hazard and each.plan.territory_id == territory.pk)
+        if scenario := next(own, None):
+            self.initial["event"] = f"scenario-{scenario.pk}"
+
+    def find_scenario(self) -> Scenario | None:
+        event = self.events.get(self["event"].value())
+        return event if isinstance(event, Scenario) else None
+
     def set_choices(self, name: str, choices: list[Any]) -> None:
         field = self.fields[name]
         assert isinstance(field, forms.ChoiceField)
@@ -191,7 +201,8 @@ class StartForm(forms.Form):
 
     def clean_starts_at(self) -> datetime | None:
         start: datetime | None = self.cleaned_data["starts_at"]
-        if start and not clock.now() - MAX_START_DELAY <= start <= clock.now():
+        is_real = self.cleaned_data.get("nature") == Nature.REAL
+        if start and (start < clock.now() - MAX_START_DELAY or (is_real and start > clock.now())):
             raise forms.ValidationError(_("Give a time in the last seven days, or leave it empty."))
         return start
 
@@ -215,13 +226,15 @@ class StartForm(forms.Form):
             starts_at=data["starts_at"],
             phone=data.get("phone", ""),
             distinct_from=data["distinct_from"],
+            guests=data["guests"],
+            plays_alone=not data["plays_by_hand"],
         )
 
 
 def _list_other_hazards(scenarios: list[Scenario], templates: list[Template]) -> list[tuple[str, str]]:
     """Return the choice of each hazard that no scenario or template stands for."""
     offered = {Hazard.OTHER.value, *(each.hazard for each in scenarios)}
-    offered |= {TEMPLATE_HAZARDS.get(each.slug, "") for each in templates}
+    offered |= {each.content.get("hazard", "") for each in templates}
     offered |= get_country().absent_hazards
     language = initial_data.get_preset_language()
     choices = [
@@ -235,4 +248,4 @@ def _find_hazard(choice: str, event: Scenario | Template | None) -> str:
         return str(event.hazard)
     if event is None:
         return choice.removeprefix(HAZARD_PREFIX) if choice.startswith(HAZARD_PREFIX) else ""
-    return TEMPLATE_HAZARDS.get(event.slug, "")
+    return str(event.content.get("hazard", ""))

@@ -198,9 +198,17 @@ def find_own_crisis(user: accounts_queries.AnyUser) -> Situation | None:
     return running.order_by("-activated_at", "-pk").first()
 
 
-def find_same_crisis(territory: Territory, nature: str, scenario: Scenario | None) -> Situation | None:
-    """Return an open situation that is probably the same crisis, because it just began or runs the same scenario."""
+def find_scenario(territory: Territory, hazard: str) -> Scenario | None:
+    """Return the territory's own scenario for a hazard, the first if there are several. One without tasks is no use."""
+    scenarios = Scenario.objects.filter(plan__territory=territory, hazard=hazard, measures__isnull=False)
+    return scenarios.select_related("plan__territory", "template").order_by("pk").first()
+
+
+def find_same_crisis(territory: Territory, nature: str, scenario: Scenario | None, hazard: str) -> Situation | None:
+    """Return an open situation that is probably the same crisis: it just began, or has the same scenario or hazard."""
     is_same = Q(activated_at__gte=clock.now() - SAME_CRISIS_PERIOD)
     if scenario is not None:
         is_same |= Q(activation__scenario=scenario)
+    if hazard:
+        is_same |= Q(hazard=hazard, territory=territory)
     return select_running(territory).filter(is_same, nature=nature).first()

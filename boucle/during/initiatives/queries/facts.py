@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.during.initiatives.enums import Side
 from boucle.during.initiatives.models import Initiative
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
@@ -37,7 +38,9 @@ def list_unmet_need_facts(situation: Situation) -> list[Fact]:
 
 
 def _select_ever_published(situation: Situation) -> QuerySet[Initiative]:
-    initiatives = Initiative.objects.filter(contribution__situation=situation, contribution__published_at__isnull=False)
+    initiatives = Initiative.objects.filter(
+        lifecycle_queries.match_serving(situation, "contribution__"), contribution__published_at__isnull=False
+    )
     return initiatives.filter(contribution__erased_at__isnull=True).order_by()
 
 

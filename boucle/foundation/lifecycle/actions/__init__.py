@@ -25,6 +25,7 @@ from boucle.foundation.lifecycle.actions.routing import (
     set_first_assignee,
     set_next_assignee,
 )
+from boucle.foundation.lifecycle.actions.succession import leave_situation, take_over
 
 __all__ = [
     "ContactDetails",
@@ -35,6 +36,7 @@ __all__ = [
     "claim",
     "create_link",
     "erase",
+    "leave_situation",
     "log_contact_access",
     "merge",
     "move",
@@ -52,6 +54,7 @@ __all__ = [
     "set_assignee_and_deadline",
     "set_first_assignee",
     "set_next_assignee",
+    "take_over",
     "undo_archive",
     "verify",
     "withdraw",

@@ -10,10 +10,11 @@ from django.utils import timezone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, text
-from boucle.foundation.lifecycle import rules
+from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.enums import Purpose, State
 from boucle.foundation.lifecycle.models import Contact, ContactReading, Contribution
 from boucle.foundation.personal_data.actions import access_log
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses.values import Address
 
@@ -58,10 +59,14 @@ def compute_retention_date(contribution: Contribution | None) -> date:
 def update_retention(*, situation: Situation) -> None:
     """Recompute how long a situation's contacts are kept, after it closes or reopens.
 
-    The contact of an unresolved request for help is skipped: it is kept until the request is resolved.
+    The contact of an unresolved request for help is skipped: it is kept until the request is resolved. The authors of
+    published listings are kept for over a year, so that the next crisis can ask them whether these still hold.
     """
     contacts = Contact.objects.filter(contribution__situation=situation).exclude(keep_until=RETAIN_INDEFINITELY)
     contacts.update(keep_until=_get_retention_date(situation))
+    if situation.is_closed and situation.keeps_authors and situation.nature in PUBLIC_NATURES:
+        listed = {"contribution__kind__in": registry.list_reusable_kinds(), "contribution__state": State.PUBLISHED}
+        contacts.filter(purpose=Purpose.AUTHOR, **listed).update(keep_until=compute_retention_date(None))
 
 
 def _get_retention_date(situation: Situation) -> date:

@@ -32,6 +32,7 @@ def mark_verified(contribution: Contribution) -> None:
     """Set the verification time to now and schedule the next review. The caller saves."""
     contribution.verified_at = clock.now()
     contribution.review_on = _compute_review_date(contribution)
+    contribution.review_asked_at = None
 
 
 @transaction.atomic

@@ -1,7 +1,8 @@
 """Queue emails in the caller's transaction; the worker sends them."""
 
 import re
-from collections.abc import Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
 from datetime import date, datetime, timedelta
 from typing import Any
 
@@ -174,21 +175,31 @@ def send_receipt(*, contribution: Contribution, path: str) -> OutgoingEmail | No
     )
 
 
-def build_review_request_key(contribution: Contribution) -> str:
-    return f"still-true:{contribution.uid}:{contribution.review_on}"
+def group_by_author(contributions: Iterable[Contribution]) -> list[list[Contribution]]:
+    """Group contributions by their author's email address, leaving out those whose author has none."""
+    groups: dict[str, list[Contribution]] = defaultdict(list)
+    for contribution in contributions:
+        contact, user = _get_author_recipient(contribution)
+        if mailbox := contact or user:
+            groups[mailbox.email.casefold()].append(contribution)
+    return list(groups.values())
 
 
-def send_review_request(*, contribution: Contribution, path: str, leaves_on: date) -> OutgoingEmail | None:
-    """Ask the author to confirm that a contribution is still true, once per review date.
+def send_review_request(*, paths: Mapping[Contribution, str], leaves_on: date) -> OutgoingEmail | None:
+    """Ask one author, in one email, to confirm that their contributions are still true.
 
-    `path` is the confirmation link. `leaves_on` is the date on which the contribution is archived if unconfirmed.
+    `paths` has each one's confirmation link. `leaves_on` is the date from which the unconfirmed ones are archived.
     """
+    (first, path), *others = paths.items()
+    situation = first.situation
+    is_taken_over = bool(situation and first.verified_at and first.verified_at < situation.activated_at)
+    listed = [{"title": each.title, "path": link} for each, link in paths.items()] if others else []
     return notify_author(
-        contribution=contribution,
+        contribution=first,
         template=Template.STILL_TRUE,
-        dedupe=build_review_request_key(contribution),
-        context={"leaves_on": leaves_on.isoformat()},
-        once={"private_path": path},
+        dedupe=f"still-true:{first.uid}:{first.review_on}" + (f":{first.situation_id}" if is_taken_over else ""),
+        context={"leaves_on": leaves_on.isoformat(), "crisis": situation.name if situation and is_taken_over else ""},
+        once={"private_path": path, "fiches": listed},
     )
 
 

@@ -9,7 +9,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from boucle.before.plans.activation.instructions import list_first_instructions
-from boucle.commons.moderation.actions.situation import open_situation
 from boucle.during.crisis.alerts import public_orders
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import AlertChannel, CapMessageType, ZoneKind
@@ -205,13 +204,6 @@ def test_a_wildfire_starts_with_its_instructions(crew):
     draft = start.CrisisDraft("Feu de forêt", Nature.REAL, uuid4(), distinct_from=crew.room.pk)
     situation = start.start_crisis(territory=crew.room.situation.territory, user=crew.mayor, draft=draft)
     assert "Restez dans un bâtiment en dur" in situation.instructions[1]
-
-
-def test_the_log_of_a_situation_opened_without_a_plan_begins_with_its_opening(crew):
-    fields = {"name": "Orage", "nature": Nature.REAL, "end_review_on": clock.today() + timedelta(days=9)}
-    fields |= {"territory": crew.room.situation.territory, "by": crew.mayor, "guests": [], "form_key": uuid4()}
-    situation, _replay = open_situation(**fields), open_situation(**fields)
-    assert "Orage" in situation.room.entries.get().text
 
 
 def test_a_commune_of_a_wider_open_territory_shows_its_own_crisis(db):

@@ -1,9 +1,8 @@
 """Start, end and resume an activation (the use of a plan in a crisis or exercise), and record who was reached."""
 
-from collections.abc import Collection
-from datetime import date, datetime, timedelta
+from collections.abc import Collection, Sequence
+from datetime import datetime, timedelta
 from typing import Any
-from uuid import UUID
 
 from django.db import transaction
 from django.db.models import QuerySet
@@ -11,18 +10,20 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, rules
-from boucle.before.plans.activation import instructions, queries
+from boucle.before.plans.activation import queries
 from boucle.before.plans.activation import rules as activation_rules
 from boucle.before.plans.activation.actions import call_out, stand_down
 from boucle.before.plans.activation.actions.alerts import alert_people
+from boucle.before.plans.activation.recipients import find_own_plan
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Activation, Measure, Recipient, Scenario
-from boucle.commons.moderation.actions import situation as moderation_situation
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations import actions as situations_actions
+from boucle.foundation.situations import rules as situations_rules
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.events import action_recorded
 from boucle.foundation.situations.models import Situation
@@ -30,7 +31,6 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
 
-ALLOWED_NATURES = (Nature.EXERCISE, Nature.REAL, Nature.PLANNED)
 MILESTONE_NATURES = (Nature.EXERCISE, Nature.REAL)  # for legal deadlines, a real activation counts as an exercise
 MAX_START_OFFSET = timedelta(days=365)  # largest gap between now and the start time
 
@@ -45,76 +45,63 @@ def lock_activation(activation: Activation) -> Activation:
 
 
 @transaction.atomic
-def activate_scenario(
-    *,
-    scenario: Scenario,
-    user: User,
-    nature: Nature,
-    name: str,
-    end_review_on: date,
-    starts_at: datetime | None = None,
-    form_key: UUID | None = None,
-    plays_alone: bool = False,
-) -> Activation:
-    """Open a situation, create the scenario's tasks, and alert the plan's contacts.
-
-    Task deadlines count from `starts_at`, which defaults to now. With `plays_alone`, an exercise's injects (fictional
-    events) play automatically. Idempotent on `form_key`.
-
-    Raises NotAllowedError if `nature` or `starts_at` is invalid, or if the scenario has no measures and the crisis is
-    not real.
-    """
-    plan = scenario.plan
-    rules.check_manage(plan, user)
-    lock_scenario(scenario)  # a form submitted twice waits here
-    if replay := queries.find_activation_by_key(form_key):
-        return replay
-    start = starts_at or clock.now()
-    _validate_activation(nature, start)
-    if nature != Nature.REAL and not queries.list_active_measures(scenario).exists():  # a real crisis cannot wait
-        raise NotAllowedError(_("This scenario has no tasks: select what needs doing first."))
-    situation = moderation_situation.activate(
-        territory=plan.territory,
-        by=user,
-        template=scenario.template,
-        instructions=instructions.list_scenario_instructions(scenario, name),
-        form_key=form_key,
-        name=name,
-        nature=nature,
-        hazard=scenario.hazard,
-        end_review_on=end_review_on,
-    )
-    return activate_cell(situation=situation, scenario=scenario, user=user, start=start, plays_alone=plays_alone)
-
-
-@transaction.atomic
 def activate_cell(
     *, situation: Situation, scenario: Scenario | None, user: User, start: datetime, plays_alone: bool = False
 ) -> Activation:
     """Create a new situation's activation and tasks, and alert the crisis cell (the team that runs the crisis).
 
-    Without a scenario, no task is created. The people to alert are then the contacts of the territory's plan, or the
-    territory's members. With `plays_alone`, an exercise's injects (fictional events) play automatically.
+    Without a scenario, the tasks are the steps of the plan's action cards, which hold for any hazard. With
+    `plays_alone`, an exercise's injects (fictional events) play automatically.
     """
-    measures = list(queries.list_active_measures(scenario)) if scenario else []
-    tasked = [measure for measure in measures if not measure.is_standing]
+    _check_activation(situation, scenario, start)
+    activation = Activation.objects.create(situation=situation, started_at=start, started_by=user)
+    stand_down.cancel_superseded(situation)
+    studied = _create_study_tasks(situation, start, user)
+    return _apply_plan(activation, scenario, user, plays_alone=plays_alone, studied=studied)
+
+
+@transaction.atomic
+def join_scenario(*, situation: Situation, scenario: Scenario, user: User, plays_alone: bool = False) -> Activation:
+    """Apply a scenario to a crisis that began without one. Its tasks count from now, and nobody is called twice."""
+    rules.check_manage(scenario.plan, user)
+    situations_rules.check_situation_open(situations_actions.lock_situation(situation))
+    activation = Activation.objects.filter(situation=situation).first()
+    if activation is None:
+        return activate_cell(situation=situation, scenario=scenario, user=user, start=clock.now())
+    if activation.scenario_id == scenario.pk:  # the form was sent twice
+        return activation
+    if activation.scenario_id is not None or activation.ended_at is not None:
+        raise NotAllowedError(_("This crisis already has its scenario. Add tasks from its board."))
+    return _apply_plan(activation, scenario, user, plays_alone=plays_alone)
+
+
+def _apply_plan(
+    activation: Activation, scenario: Scenario | None, user: User, *, plays_alone: bool, studied: Sequence[Task] = ()
+) -> Activation:
+    """Create the tasks that the situation does not have yet, log them, and alert the people who hold their roles."""
+    situation = activation.situation
+    measures = list(queries.list_active_measures(scenario)) if scenario else _list_common_measures(situation)
+    given = set(situation.tasks.values_list("origin", "title", "role"))
+    tasked = [
+        each for each in measures if not each.is_standing and (each.section_id, each.title, each.role) not in given
+    ]
+    start = max(activation.started_at, clock.now()) if activation.recipients.exists() else activation.started_at
     drafts = [_build_task_draft(measure, start) for measure in tasked]
     tasks = tasks_actions.create_tasks(territory=situation.territory, drafts=drafts, by=user, situation=situation)
-    studied = _create_study_tasks(situation, start, user)
-    activation = Activation.objects.create(
-        scenario=scenario,
-        situation=situation,
-        revisions=queries.get_section_revisions(scenario.plan) if scenario else {},
-        started_at=start,
-        started_by=user,
-        plays_alone=plays_alone and scenario is not None and situation.nature == Nature.EXERCISE,
-    )
-    action_recorded.send(
-        sender=None, situation=situation, text=_format_activation(activation, [*tasks, *studied]), user=user
-    )
-    stand_down.cancel_superseded(situation)
+    activation.scenario = scenario
+    activation.revisions = queries.get_section_revisions(scenario.plan) if scenario else {}
+    activation.plays_alone = plays_alone and scenario is not None and situation.nature == Nature.EXERCISE
+    activation.save(update_fields=["scenario", "revisions", "plays_alone"])
+    text = _format_activation(activation, [*tasks, *studied])
+    action_recorded.send(sender=None, situation=situation, text=text, user=user)
     alert_people(activation=activation, measures=measures, measure_tasks=list(zip(tasked, tasks, strict=True)), by=user)
     return activation
+
+
+def _list_common_measures(situation: Situation) -> list[Measure]:
+    """A planned event is no reason to open a command post."""
+    plan = find_own_plan(situation.territory) if situation.nature != Nature.PLANNED else None
+    return list(queries.list_card_steps(plan)) if plan else []
 
 
 @site_language()
@@ -132,17 +119,20 @@ def _create_study_tasks(situation: Situation, start: datetime, user: User) -> li
 @site_language()
 def _format_activation(activation: Activation, tasks: list[Task]) -> str:
     if activation.scenario is None:
-        return _("Crisis team activated, without a scenario.")
-    text = _("%(plan)s activated, scenario “%(scenario)s”. Tasks:")
-    text %= {"plan": activation.scenario.plan.name, "scenario": activation.scenario.name}
+        text = _("Crisis team activated, without a scenario.")
+    else:
+        text = _("%(plan)s activated, scenario “%(scenario)s”. Tasks:")
+        text %= {"plan": activation.scenario.plan.name, "scenario": activation.scenario.name}
     return "\n".join([text, *(f"– {task.title} ({task.role})" for task in tasks)])
 
 
-def _validate_activation(nature: Nature, start: datetime) -> None:
-    if nature not in ALLOWED_NATURES:
-        raise NotAllowedError(_("Select whether it is an exercise, a real situation or a planned event."))
+def _check_activation(situation: Situation, scenario: Scenario | None, start: datetime) -> None:
     if abs(start - clock.now()) > MAX_START_OFFSET:
         raise NotAllowedError(_("The start is more than a year away: check its year."))
+    if scenario is None or situation.nature == Nature.REAL:  # a real crisis cannot wait
+        return
+    if not queries.list_active_measures(scenario).exists():
+        raise NotAllowedError(_("This scenario has no tasks: select what needs doing first."))
 
 
 def _build_task_draft(measure: Measure, start: datetime) -> tasks_actions.TaskDraft:

@@ -46,14 +46,16 @@ MeasureTasks = Sequence[tuple[Measure, Task]]
 def alert_people(*, activation: Activation, measures: Sequence[Measure], measure_tasks: MeasureTasks, by: User) -> None:
     """Create the activation's recipients, email each of them once, and start the SMS call-out.
 
-    `measures` includes standing duties: a role that has no task is still called out.
+    `measures` includes standing duties: a role that has no task is still called out. If a scenario joins a running
+    crisis, those who were already called keep their answer, and are only emailed the new tasks.
     """
     territory = activation.situation.territory
     email_context = _build_email_context(activation)
     plan = activation.plan or find_own_plan(territory)
-    recipients, listed = _create_recipients(activation, plan, measures, by)
-    call_out.arrange_deputies(listed, at=activation.started_at)
-    call_out.carry_over_answers(activation, recipients)
+    called = list(activation.recipients.select_related("user", "contact"))
+    recipients, listed = _create_recipients(activation, plan, measures, by, called)
+    call_out.arrange_deputies([each for each in listed if each[1] not in called], at=activation.started_at)
+    call_out.carry_over_answers(activation, [each for each in recipients if each not in called])
     own_tasks = {
         recipient.pk: [task for measure, task in measure_tasks if person.is_responsible_for(measure)]
         for person, recipient in listed
@@ -70,7 +72,7 @@ def alert_people(*, activation: Activation, measures: Sequence[Measure], measure
             recipient.email = _send_alert(
                 recipient, email_context, [task for _measure, task in measure_tasks], pages, to=recipient.user
             )
-    Recipient.objects.bulk_update(recipients, ["email", "call_at", "stands_in_for", "answer", "arrives_at"])
+    Recipient.objects.bulk_update(recipients, ["email", "call_at", "stands_in_for", "answer", "arrives_at", "roles"])
     call_out.advance_call_out(activation)
     if mail_server.is_unconfigured():  # tell staff at once whom to phone, without waiting for the emails to fail
         emails = OutgoingEmail.objects.filter(dedupe__startswith=f"activated:{activation.pk}:", sent_at=None)
@@ -78,9 +80,9 @@ def alert_people(*, activation: Activation, measures: Sequence[Measure], measure
 
 
 def _create_recipients(
-    activation: Activation, plan: Plan | None, measures: Sequence[Measure], by: User
+    activation: Activation, plan: Plan | None, measures: Sequence[Measure], by: User, called: list[Recipient]
 ) -> tuple[list[Recipient], list[tuple[ListedPerson, Recipient]]]:
-    """Create one recipient per person.
+    """Create one recipient per person, unless they are among those already `called`.
 
     Return the list of all recipients, and a list of (person, recipient) pairs for the plan's contacts.
     """
@@ -105,7 +107,21 @@ def _create_recipients(
                 recipient.call_at = call_at
             listed.append((person, recipient))
     others = _add_partners(activation, plan, members, call_at) if plan and plan.place_ids[1:] else members.values()
-    return Recipient.objects.bulk_create([*(each for _person, each in listed), *others]), listed
+    listed = [(person, _reuse(recipient, called)) for person, recipient in listed]
+    everybody = [*(each for _person, each in listed), *(_reuse(each, called) for each in others)]
+    Recipient.objects.bulk_create([each for each in everybody if each.pk is None])
+    return everybody, listed
+
+
+def _reuse(recipient: Recipient, called: list[Recipient]) -> Recipient:
+    """Return the row of the same person if they were already called, with their new roles, or else `recipient`."""
+    for each in called:
+        has_same_account = recipient.user_id is not None and each.user_id == recipient.user_id
+        if has_same_account or (recipient.contact_id is not None and each.contact_id == recipient.contact_id):
+            each.roles = sorted({*each.roles, *recipient.roles})
+            each.call_at = each.call_at or (None if each.stands_in_for_id else recipient.call_at)
+            return each
+    return recipient
 
 
 def _add_partners(
@@ -177,9 +193,10 @@ def _send_alert(
     kind = "user" if isinstance(to, User) else "contact"
     if recipient.call_at and not recipient.answer:
         once = {**once, "answer_path": call_out.build_answer_path(recipient)}
+    is_second = recipient.email_id is not None
     notified = messages_actions.notify(
         to=[to],
-        key=f"activated:{recipient.activation_id}:{kind}:{to.pk}",
+        key=f"activated:{recipient.activation_id}:{kind}:{to.pk}" + (":scenario" if is_second else ""),
         email=messages_actions.Email(
             template=Template.PLAN_ACTIVATED,
             context={**context, "territory_id": recipient.activation.situation.territory_id},

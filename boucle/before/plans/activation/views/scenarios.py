@@ -7,11 +7,9 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import rules
 from boucle.before.plans import views as plans_views
-from boucle.before.plans.activation import queries, recipients
-from boucle.before.plans.activation.actions import activations as activation_activations
+from boucle.before.plans.activation import queries
 from boucle.before.plans.activation.actions import injects, scenarios
 from boucle.before.plans.activation.forms import (
-    ActivateForm,
     InjectForm,
     ScenarioForm,
     get_scenario_initial,
@@ -21,7 +19,6 @@ from boucle.before.plans.models import Inject, Plan, Scenario
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import form_pages, text
-from boucle.foundation.sms import queries as sms_queries
 
 MAX_LENGTHS = {"title": 160, "text": 2000, "expected": 500}
 
@@ -102,39 +99,6 @@ def _save_scenario(request: HttpRequest, plan: Plan, scenario: Scenario | None, 
 
 
 @member_view("GET", "POST")
-def confirm_activation(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
-    """Activate a scenario: open a situation with one task per measure, then redirect to the board."""
-    plan = activations.get_staff_plan(request, slug, must_manage=True)
-    scenario = activations.get_scenario_or_404(plan, number)
-    form = ActivateForm(form_pages.get_post_data(request), scenario=scenario)
-    user = request.user
-    return form_pages.form_page(
-        request,
-        form,
-        save=lambda data: activation_activations.activate_scenario(scenario=scenario, user=user, **data),
-        success=lambda activation: _("“%(name)s” is open.") % {"name": activation.situation.name},
-        next_url=lambda activation: reverse("plans:board", args=[activation.pk]),
-        template="activate",
-        renderer=activations.render_activation_page,
-        get_context=lambda: {
-            "plan": plan,
-            "scenario": scenario,
-            "measures": [each for each in queries.list_active_measures(scenario) if not each.is_standing],
-            "has_injects": queries.list_injects(scenario).exists(),
-            "history": queries.get_scenario_history(scenario),
-            "has_sms_gateway": sms_queries.has_gateway(),
-            "email_count": recipients.count_emails(plan, user),
-        },
-    )
-
-
-def _get_inject_or_404(plan: Plan, number: int, inject: int) -> tuple[Scenario, Inject]:
-    scenario = activations.get_scenario_or_404(plan, number)
-    row = get_object_or_404(queries.list_injects(scenario).select_related("scenario__plan"), pk=inject)
-    return scenario, row
-
-
-@member_view("GET", "POST")
 def create_inject(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Add an inject to a scenario."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
@@ -190,3 +154,9 @@ def delete_inject(request: MemberRequest, slug: str, number: int, inject: int) -
     user = request.user
     form_pages.run_with_message(request, _("Removed."), lambda: injects.remove_inject(inject=row, user=user))
     return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")
+
+
+def _get_inject_or_404(plan: Plan, number: int, inject: int) -> tuple[Scenario, Inject]:
+    scenario = activations.get_scenario_or_404(plan, number)
+    row = get_object_or_404(queries.list_injects(scenario).select_related("scenario__plan"), pk=inject)
+    return scenario, row

@@ -7,6 +7,7 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
 
+from boucle.commons.moderation.queries import succession
 from boucle.during.crisis import queries, rules
 from boucle.during.crisis.maps import places
 from boucle.during.crisis.open_items import worklist
@@ -63,6 +64,7 @@ def _render_page(request: HttpRequest, ctx: RoomContext, context: dict[str, Any]
         "picture": _share_picture(request, ctx),
         "entry_key": ids.uuid7(),
         "first_steps": key_figures.get_first_steps(room),
+        "legacies": succession.list_legacies(room.situation, same_hazard=True),
         "role_cards": teams_queries.list_own_role_cards(room, ctx.user, ctx.seat),
         "seat_places": [each for each in teams_queries.list_role_seats(room) if each.seats != [ctx.seat]],
     }

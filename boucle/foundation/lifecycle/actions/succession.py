@@ -1,0 +1,46 @@
+"""Pass a listing from one crisis to the next. It goes on belonging to each crisis that it served."""
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.foundation.core import clock
+from boucle.foundation.core.languages import use_language
+from boucle.foundation.lifecycle import queries, rules
+from boucle.foundation.lifecycle.actions import record, routing
+from boucle.foundation.lifecycle.enums import Role, State, Verb
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+
+
+def leave_situation(contribution: Contribution) -> None:
+    """Detach a contribution from its closed situation, which still counts it. The caller saves."""
+    if contribution.situation_id is not None:
+        contribution.former_situations.add(contribution.situation_id)
+    contribution.situation = None
+    contribution.review_asked_at = None
+
+
+@transaction.atomic
+def take_over(*, contribution: Contribution, into: Situation | None, publishes: bool = True) -> bool:
+    """Put a listing that outlived its crisis back in use, in the situation `into` or in none. Return whether it moved.
+
+    It keeps the date of its last check and is due for review at once, because nobody has confirmed it. Without
+    `publishes`, an archived listing goes to moderation.
+    """
+    locked = record.lock(contribution)
+    if into is not None and (into.is_closed or into.nature not in PUBLIC_NATURES):
+        return False
+    if not queries.select_reusable().filter(pk=locked.pk).exists():
+        return False
+    leave_situation(locked)
+    locked.situation = into
+    locked.nature = into.nature if into else locked.nature
+    locked.review_on = clock.today()
+    target = State.PUBLISHED if publishes or locked.is_public else State.PROPOSED
+    if target == State.PROPOSED:
+        routing.set_first_assignee(locked)
+    with use_language(locked.language):
+        note = _("Taken over from an earlier crisis.")
+    record.record_transition(locked, verb=Verb.RESTORE, target=target, role=Role.SYSTEM, by=rules.SYSTEM, note=note)
+    return True
