@@ -7,7 +7,7 @@ from playwright.sync_api import sync_playwright
 
 from tests.journeys.screenshots_helpers import FOLDER
 
-README_STOPS = {"delphi": 1, "home": 4, "lesson": 6, "crisis": 5}
+README_STOPS = {"delphi": 1, "home": 4, "lesson": 6, "directory": 8, "crisis": 5}
 MANUAL_STOPS = {"plan": 2, "dominos": 3}
 MANUAL_PAGES = {
     "moderation": "/moderation/pending/",

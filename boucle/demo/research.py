@@ -1,4 +1,4 @@
-"""Seed the demo's map of actors and two research sessions: one published, one in progress."""
+"""Seed the demo's map of actors and its research sessions, of which one is in progress."""
 
 import uuid
 from datetime import timedelta
@@ -14,7 +14,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from boucle.together.directory.mapping import actions as mapping_actions
 
-PUBLISHED_AGO = timedelta(days=4)
+PUBLISHED_AGO = {"earlier": timedelta(days=40), "published": timedelta(days=4)}
 
 
 def seed_research(content: dict[str, Any], *, territory: Territory, user: User) -> None:
@@ -35,8 +35,9 @@ def seed_research(content: dict[str, Any], *, territory: Territory, user: User) 
         )
     for source, relation, target in content["relations"]:
         mapping_actions.add_relation(source=mapped[source], target=mapped[target], relation=relation, user=user)
-    with clock.freeze(clock.now() - PUBLISHED_AGO):
-        reports_actions.publish_draft(draft=_seed_session(territory, user, content, "published", profiles), user=user)
+    for stage in (each for each in PUBLISHED_AGO if each in content):
+        with clock.freeze(clock.now() - PUBLISHED_AGO[stage]):
+            reports_actions.publish_draft(draft=_seed_session(territory, user, content, stage, profiles), user=user)
     _seed_session(territory, user, content, "in_progress", profiles)
 
 
@@ -49,6 +50,7 @@ def _seed_session(
         user=user,
         key=uuid.uuid4(),
         title=content[stage]["title"],
+        topic=content[stage].get("topic", ""),
         day=clock.today(),
         introduction="Que sait la recherche, et que voit-on sur le terrain ?",
         organiser=profiles.get(content["organiser"]),
@@ -58,8 +60,14 @@ def _seed_session(
         sessions_actions.save_speaker(
             draft=draft, user=user, key=key, name=name, role=role, agreed=bool(profile), profile=profiles.get(profile)
         )
-    for note_type, note, speaker in content[stage]["notes"]:
+    for note_type, note, speaker, *topic in content[stage]["notes"]:
         sessions_actions.save_note(
-            draft=draft, user=user, key=uuid.uuid4(), variety=note_type, note=note, by=keys[speaker].hex
+            draft=draft,
+            user=user,
+            key=uuid.uuid4(),
+            variety=note_type,
+            note=note,
+            by=keys[speaker].hex,
+            topic="".join(topic),
         )
     return draft

@@ -11,7 +11,7 @@ from functools import partial
 from django.conf import settings
 from django.db import transaction
 
-from boucle.demo import garon_valley, liege_basin, villeurbanne
+from boucle.demo import garon_valley, liege_basin, lockdown, villeurbanne
 from boucle.demo.consultations import consent, delphi, dots, living_lab, opinions, short_rounds
 from boucle.demo.villeurbanne import flood, listings, notebook, plan, recovery, shedding
 from boucle.foundation.core import clock
@@ -73,6 +73,8 @@ PARTS = (
     Part("notebooks", notebook.seed_notebooks),
     Part("actors", villeurbanne.seed_actors),
     Part("workshops", villeurbanne.seed_workshops),
+    Part("lockdowns", lockdown.seed_lockdowns),
+    Part("tables", villeurbanne.seed_tables),
     Part("dots", partial(villeurbanne.seed_consultation, dots.seed)),
     Part("consent", partial(villeurbanne.seed_consultation, consent.seed)),
     Part("short-rounds", partial(villeurbanne.seed_consultation, short_rounds.seed)),

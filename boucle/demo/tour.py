@@ -1,4 +1,4 @@
-"""The demo's tour: seven stops, each of which opens a page in the right role."""
+"""The demo's tour: ten stops, each of which opens a page in the right role."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -8,14 +8,16 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from boucle.after.lessons.models import Change
+from boucle.after.library.sessions.queries import select_published_sessions
 from boucle.before.dominos.power_cut.queries import select_power_cuts
-from boucle.demo import roles
+from boucle.demo import lockdown, roles, workshops
 from boucle.foundation.situations.models import Situation
 from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation
+from boucle.together.workshops.models import Workshop
 
 PARAMETER = "tour"  # in the URL, not the session, because public pages are cached for everybody
-BEFORE_THE_FLOOD = ("1", "2", "3")
+BEFORE_THE_FLOOD = ("1", "2", "3", "10")
 
 
 @dataclass(frozen=True)
@@ -44,6 +46,21 @@ def _find_power_cut(flood: Situation) -> str:
 def _find_lesson(flood: Situation) -> str:
     changes = Change.objects.filter(section__territory=flood.territory).order_by("pk")
     return _reverse("lessons:lesson", changes.values_list("lesson__contribution__reference").first())
+
+
+def _find_directory(flood: Situation) -> str:
+    crisis = lockdown.find_running()
+    return reverse("initiatives:list", args=[crisis.territory.slug]) if crisis else ""
+
+
+def _find_wall(flood: Situation) -> str:
+    tables = Workshop.objects.filter(contribution__title=workshops.TABLES_TITLE, ended_at=None).order_by("pk")
+    return _reverse("workshops:screen", tables.values_list("code").first())
+
+
+def _find_synthesis(flood: Situation) -> str:
+    has_sessions = select_published_sessions(flood.territory).exists()
+    return reverse("library:synthesis", args=[flood.territory.slug]) if has_sessions else ""
 
 
 def _reverse(route: str, arguments: tuple[str, ...] | None) -> str:
@@ -95,6 +112,27 @@ STOPS = {
         "landmark",
         "group",
         lambda flood: roles.build_landing_url("group", flood),
+    ),
+    "8": Stop(
+        _("Reopen the help directory"),
+        _("Next door, a second lockdown takes over the first one’s listings, and asks their authors."),
+        "map-pin",
+        "resident",
+        _find_directory,
+    ),
+    "9": Stop(
+        _("Work in tables"),
+        _("A workshop on the wall: the Delphi’s verdicts, before three tables judge four ways to plan."),
+        "presentation",
+        "mayor",
+        _find_wall,
+    ),
+    "10": Stop(
+        _("Meet researchers"),
+        _("Two sessions’ questions, leads and resources, gathered by theme."),
+        "graduation-cap",
+        "resident",
+        _find_synthesis,
     ),
 }
 

@@ -1,4 +1,4 @@
-"""Seed three finished demo workshops.
+"""Seed three finished demo workshops, and one under way.
 
 They turn participants' questions into projects, compare four models on two axes, and write four futures. All use the
 regular actions, with fictional participants and the clock set back.
@@ -17,6 +17,8 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from boucle.together.workshops.cards.actions import cards, marks, projects
+from boucle.together.workshops.lineage import actions as lineage_actions
+from boucle.together.workshops.lineage import queries as lineage_queries
 from boucle.together.workshops.models import Card, Participant, Step, Workshop
 from boucle.together.workshops.people import actions as people_actions
 from boucle.together.workshops.steps.actions import workshop as steps_workshop
@@ -25,6 +27,8 @@ DATA_DIR = Path(__file__).parent / "data" / "workshops"
 SEED = 12
 PLACEMENT_SD = 9  # standard deviation around a model's position, on a scale of 100
 DAYS_AGO = 20
+TABLES_TITLE = "Quelle façon de planifier pour la prochaine coupure ?"
+DELPHI_STEP = 2
 
 
 @dataclass
@@ -55,6 +59,24 @@ def seed_workshops(*, territory: Territory, user: User) -> None:
         _seed_questions_workshop(_create_demo_workshop(territory, user, "innovation"))
     with clock.freeze(clock.now() - timedelta(days=DAYS_AGO - 10)):
         _seed_foresight_workshop(_create_demo_workshop(territory, user, "foresight"))
+
+
+def seed_tables(*, territory: Territory, user: User) -> None:
+    """Begin a morning in Liège's format: the Delphi's verdicts are on the wall."""
+    workshop = steps_workshop.create_workshop(
+        territory=territory,
+        user=user,
+        title=TABLES_TITLE,
+        text="Trois tables jugent quatre modèles sur la coupure de courant de la ville.",
+        chain="liege",
+        held_at=clock.now(),
+    )
+    for name, role, is_remote in _load_data("models")["people"]:
+        people_actions.join_workshop(workshop=workshop, nickname=name, role=role, is_remote=is_remote)
+    step = DemoWorkshop(workshop, user, {}).go_to(DELPHI_STEP)
+    decided = [each for each in lineage_queries.list_themes(workshop, user) if each.delphi]
+    if decided:  # unless a visitor has deleted the survey
+        lineage_actions.import_themes(step=step, user=user, keys=[each.key for each in decided])
 
 
 def _load_data(chain: str) -> dict[str, Any]:

@@ -75,12 +75,12 @@ def test_a_new_site_has_a_short_menu(secretary):
 
 def test_each_tool_is_switched_on_and_off_from_one_page(secretary):
     client, before = sign_in(secretary), read_labels(list_links(secretary))
-    assert len(read_main(client.get("/t/bron/tools/")).all("button", "Ajouter")) == len(tools.TOOLS)
+    assert len(read_main(client.get("/t/bron/tools/")).all("button", "Ajouter")) == len(tools.TOOLS) - 1  # the plan
     for tool in tools.TOOLS:
         client.post("/t/bron/tools/", {"tool": tool.key, "is_on": "1"})
     assert set(read_labels(tools.TOOLS)) <= set(read_labels(list_links(secretary)))
     for tool in tools.TOOLS:
-        client.post("/t/bron/tools/", {"tool": tool.key})
+        client.post("/t/bron/tools/", {"tool": tool.key, "is_on": "1" if tool.is_default else ""})
     assert read_labels(list_links(secretary)) == before
 
 
@@ -100,7 +100,7 @@ def test_a_tool_that_holds_data_stays_in_the_menu_of_its_commune_and_group(place
     client.post("/t/bron/tools/", {"tool": "mutual_aid"})
     shown = ["Requests for help" in read_labels(list_links(each)) for each in (secretary, group, neighbour)]
     assert shown == [True, True, False]
-    assert read_main(client.get("/t/bron/tools/")).all("button", "Retirer") == []
+    assert read_main(client.get("/t/bron/tools/")).all("button", "Retirer")[1:] == []  # only the plan, which is empty
 
 
 @pytest.mark.parametrize(

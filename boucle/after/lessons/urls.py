@@ -6,7 +6,7 @@ from boucle.after.lessons.loop import views as loop_views
 from boucle.after.lessons.register import neighbours
 from boucle.after.lessons.register import views as register_views
 from boucle.after.lessons.reviews import views as reviews_views
-from boucle.after.lessons.steps.views import dashboard, steps
+from boucle.after.lessons.steps.views import dashboard, leads, steps
 from boucle.after.lessons.testimonies import views as testimonies_views
 from boucle.after.lessons.testimonies.views import PAGES
 
@@ -16,6 +16,8 @@ LESSON = "l/<str:reference>/"
 staff_patterns = [
     path(f"{LESSONS}work/", dashboard.dashboard, name="dashboard"),
     path(f"{LESSONS}work/new/", dashboard.create_lesson, name="begin"),
+    path(f"{LESSONS}work/leads/<str:reference>/", leads.create_lesson, name="from_lead"),
+    path(f"{LESSONS}work/leads/<str:reference>/task/", leads.create_task, name="lead_task"),
     path(f"{LESSONS}work/neighbours/", neighbours.lesson_list, name="neighbours"),
     path(f"{LESSONS}work/enter/", dashboard.enter_testimony, name="enter"),
     path(f"{LESSONS}work/review/", reviews_views.create_review, name="review_new"),

@@ -9,6 +9,7 @@ from boucle.after.library import queries
 from boucle.after.library.enums import ArticleType
 from boucle.after.library.models import Article, Subject
 from boucle.foundation.core import text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import LinkType
@@ -56,6 +57,7 @@ def save_article_content(contribution: Contribution, content: dict[str, Any]) ->
     for name in queries.PLAIN_FIELDS:
         if name in content:
             setattr(article, name, CLEANERS[name](content[name]) if name in CLEANERS else content[name])
+    article.topic = fit(Article, "topic", text.clean_line(content.get("topic", article.topic)))
     if "held_on" in content:
         article.held_on = date.fromisoformat(content["held_on"]) if content["held_on"] else None
     for name in ARTICLE_RELATIONS:

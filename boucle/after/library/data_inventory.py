@@ -33,7 +33,7 @@ declare(
 declare_impersonal(
     "library",
     Enquiry="language",
-    Article="keywords themes link archived_link part",
+    Article="keywords themes link archived_link part topic",
     Picture="key",
     Check="address answer",
     Draft="key problem",

@@ -8,6 +8,7 @@ from django.utils.translation import pgettext_lazy
 class ArticleType(models.TextChoices):
     LEAD = "lead", pgettext_lazy("sheet", "lead")
     FIELDWORK = "fieldwork", pgettext_lazy("sheet", "fieldwork")
+    QUESTION = "question", _("question for researchers")
     REFERENCE = "reference", pgettext_lazy("sheet", "reference")
     PORTRAIT = "portrait", _("stakeholder profile")
     ARTICLE = "article", _("article")
@@ -20,6 +21,7 @@ class ArticleType(models.TextChoices):
 PLURALS = {
     ArticleType.LEAD: _("leads"),
     ArticleType.FIELDWORK: _("fieldwork"),
+    ArticleType.QUESTION: _("questions for researchers"),
     ArticleType.REFERENCE: _("references"),
     ArticleType.PORTRAIT: _("portraits"),
     ArticleType.ARTICLE: _("articles"),

@@ -20,7 +20,7 @@ def _get_authors(record: Any) -> list[str]:
 COLUMNS = (
     Column(
         "variety",
-        _("lead, fieldwork, reference, portrait, article, method, dataset, kit or session"),
+        _("lead, fieldwork, question, reference, portrait, article, method, dataset, kit or session"),
         attrgetter("sheet.type"),
     ),
     Column("phase", _("before, during or after; empty: all three"), attrgetter("sheet.phase")),

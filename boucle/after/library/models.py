@@ -45,6 +45,8 @@ class Article(models.Model):
     session = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="parts")
     part = models.CharField(max_length=160, blank=True)  # sub-theme within the session
     position = models.PositiveIntegerField(default=0)  # in the session
+    # Its research theme, which sessions share; empty: its session's. It classifies the article, so it has no versions.
+    topic = models.CharField(max_length=120, blank=True, default="", db_default="")
     reuse_of = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="reuses")
 
     objects = KindQuerySet.as_manager()
@@ -87,7 +89,9 @@ class Article(models.Model):
 
     @property
     def can_be_taken_up(self) -> bool:
-        return self.type in {ArticleType.LEAD, ArticleType.FIELDWORK} and self.contribution.is_public
+        return (
+            self.type in {ArticleType.LEAD, ArticleType.FIELDWORK, ArticleType.QUESTION} and self.contribution.is_public
+        )
 
     @property
     def keyword_list(self) -> list[str]:

@@ -5,10 +5,12 @@ from django.urls import path
 from boucle.after.library.articles import views as articles_views
 from boucle.after.library.articles.views import PAGES
 from boucle.after.library.enquiries import views as enquiries_views
+from boucle.after.library.notebooks import recommendations
 from boucle.after.library.notebooks import views as notebooks_views
 from boucle.after.library.publications import views as publications_views
 from boucle.after.library.references import views as references_views
 from boucle.after.library.reports import views as reports_views
+from boucle.after.library.sessions import synthesis_views
 from boucle.after.library.sessions import views as sessions_views
 
 app_name = "library"
@@ -26,10 +28,13 @@ session_patterns = [
     path("library/sessions/<str:key>/publish/", sessions_views.publish_session, name="publish_session"),
     path("library/sessions/<str:key>/delete/", sessions_views.delete_session, name="delete_session"),
     path("b/<str:reference>/speakers/", sessions_views.link_profiles, name="speakers"),
+    path("b/<str:reference>/themes/", synthesis_views.classify, name="classify"),
     path("b/<str:reference>/take-up/", enquiries_views.take_up, name="take_up"),
 ]
 urlpatterns = [
     *session_patterns,
+    path("t/<slug:slug>/library/synthesis/", synthesis_views.synthesis_detail, name="synthesis"),
+    path("t/<slug:slug>/library/synthesis/<str:name>/", synthesis_views.download_synthesis, name="synthesis_document"),
     # Import reports and references, and download citations and documents
     path("t/<slug:slug>/library/import/", reports_views.import_report, name="import"),
     path("library/drafts/<str:key>/", reports_views.review_draft, name="draft"),
@@ -43,6 +48,7 @@ urlpatterns = [
     path("t/<slug:slug>/library/notebooks/", notebooks_views.notebook_list, name="notebooks"),
     path("t/<slug:slug>/library/notebooks/new/", notebooks_views.create_notebook, name="new_notebook"),
     path("t/<slug:slug>/kit/", notebooks_views.open_kit, name="kit"),
+    path("t/<slug:slug>/kit/add/", recommendations.add_to_kit, name="add_to_kit"),
     path("t/<slug:slug>/parents/", notebooks_views.parents_space, name="parents"),
     path("notebooks/<slug:slug>/write/", notebooks_views.write_entry, name="write_in_notebook"),
     path("notebooks/<slug:slug>/entries/<int:entry>/edit/", notebooks_views.adapt_entry, name="adapt_entry"),

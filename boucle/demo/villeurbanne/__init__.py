@@ -37,6 +37,10 @@ def seed_workshops() -> None:
     workshops.seed_workshops(territory=context.get_town(), user=context.COORDINATOR.get_user())
 
 
+def seed_tables() -> None:
+    workshops.seed_tables(territory=context.get_town(), user=context.COORDINATOR.get_user())
+
+
 def seed_actors() -> None:
     coordinator = context.COORDINATOR.get_user()
     directory.seed_actors(context.load_data("actors"), user=coordinator)

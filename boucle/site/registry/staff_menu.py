@@ -137,7 +137,7 @@ STAFF_MENU = (
     StaffMenuGroup(
         _("My commune"),
         "landmark",
-        (StaffMenuItem(_("My commune"), "town:overview", _coordinates_commune, in_territory=True),),
+        (StaffMenuItem(_("My commune"), "town:overview", _coordinates_commune, in_territory=True, tool=tools.PLAN),),
         short_label=pgettext_lazy("tab bar", "Commune"),
     ),
     StaffMenuGroup(
@@ -152,9 +152,7 @@ STAFF_MENU = (
         _("Emergency plan"),
         "book-open",
         (
-            _build_coordinator_item(
-                _("Emergency plan"), "plans:managed_plans", "boucle.before.plans.urls.work_patterns"
-            ),
+            _build_tool_item(tools.PLAN, "boucle.before.plans.urls.work_patterns"),
             StaffMenuItem(_("Emergency plan"), "plans:list", _is_observer, in_territory=True, is_public=True),
             _build_tool_item(tools.DOMINOS, "boucle.before.dominos.urls.urlpatterns", is_public=True),
             _build_tool_item(tools.KIT),
@@ -172,7 +170,7 @@ STAFF_MENU = (
                 _can_see_all_themes,
                 pages="boucle.during.crisis.urls.patterns",
             ),
-            _build_coordinator_item(_("Alert subscribers"), "crisis:subscribers"),
+            _build_coordinator_item(_("Alert subscribers"), "crisis:subscribers", tool=tools.PLAN),
         ),
         short_label=_("Crises"),
     ),
@@ -182,6 +180,7 @@ STAFF_MENU = (
         (
             _build_coordinator_item(_("Lessons"), "lessons:dashboard", "boucle.after.lessons.urls.staff_patterns"),
             _build_tool_item(tools.SESSIONS, "boucle.after.library.urls.session_patterns"),
+            _build_tool_item(tools.NOTEBOOKS),
         ),
     ),
     StaffMenuGroup(
@@ -280,8 +279,7 @@ def _build_group_link(group: StaffMenuGroup, links: list[NavLink]) -> NavLink:
 
 
 def _find_switched_off(items: Iterable[StaffMenuItem], territories: list[Territory]) -> set[tools.Tool]:
-    switched_on = {key for each in territories for key in each.tools.split()}
-    return {item.tool for item in items if item.tool and item.tool.keys.isdisjoint(switched_on)}
+    return {item.tool for item in items if item.tool and not any(map(item.tool.is_on, territories))}
 
 
 def _count_waiting(

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.db.models import Model, QuerySet
 from django.utils.translation import gettext_lazy as _
@@ -11,9 +11,11 @@ from django.utils.translation import gettext_lazy as _
 from boucle.after.library.enums import ArticleType, NotebookPreset
 from boucle.after.library.models import Article, Draft, Notebook
 from boucle.before.dominos.models import Inventory, PowerCut
+from boucle.before.plans.models import Plan
 from boucle.during.mutual_aid.models import Campaign, Circle, InterestCall, RegisteredPerson
 from boucle.foundation.core.counts import Column, compile_test
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.models import Survey
 from boucle.together.workshops.models import Lab
 
@@ -30,16 +32,43 @@ class Tool:
     route: str  # of its first page, which takes a territory's slug
     records: Sequence[Records]
     former_keys: Sequence[str] = ()  # of the tools merged into it, which may still be stored or posted
+    is_default: bool = False  # it is on until it is switched off
 
     @property
     def keys(self) -> set[str]:
         return {self.key, *self.former_keys}
+
+    @property
+    def off_key(self) -> str:
+        return f"no_{self.key}"
+
+    def is_on(self, territory: Territory) -> bool:
+        stored = territory.tools.split()
+        return self.off_key not in stored if self.is_default else not self.keys.isdisjoint(stored)
+
+
+class Method(NamedTuple):
+    """Something that a tool does, under the name by which people know it."""
+
+    label: Any  # lazy translation
+    summary: Any  # lazy translation
+    route: str  # takes a territory's slug
+    query: str = ""
 
 
 def _select(model: type[Model], path: str = "territory", **conditions: Any) -> Records:
     return lambda places: model._default_manager.filter(**{f"{path}__outward__outside__in": places}, **conditions)
 
 
+PLAN = Tool(
+    "plan",
+    _("Emergency plan"),
+    _("Keep the commune’s records, write its plan, and alert residents."),
+    "book-open",
+    "plans:managed_plans",
+    (_select(Plan),),
+    is_default=True,
+)
 WELFARE_CALLS = Tool(
     "welfare_calls",
     _("Welfare calls"),
@@ -92,7 +121,7 @@ ACTORS = Tool(
 PARTICIPATION = Tool(
     "participation",
     _("Participation"),
-    _("Run workshops, consultations, participatory budgets, field surveys and a standing panel."),
+    _("Run Delphi surveys, workshops, votes, participatory budgets, field surveys and a standing panel."),
     "messages-square",
     "site:participation",
     (_select(Contribution, kind__in=("workshop", "consultation")), _select(Survey), _select(Lab)),
@@ -106,7 +135,36 @@ SESSIONS = Tool(
     "library:sessions",
     (_select(Draft), _select(Article, "contribution__territory", type=ArticleType.SESSION)),
 )
+NOTEBOOKS = Tool(
+    "notebooks",
+    _("Watch notebooks"),
+    _("Collect what was published on one subject, and print it as a booklet."),
+    "notebook-text",
+    "library:notebooks",
+    (_select(Notebook, preset=""),),
+)
+METHODS = (
+    Method(_("Delphi survey"), _("Experts rate proposals in anonymous rounds."), "consultations:new", "?method=delphi"),
+    Method(
+        _("Living Lab workshop"),
+        _("Three tables compare planning models, as in Liège."),
+        "workshops:new",
+        "?format=liege",
+    ),
+    Method(_("Focus group"), _("Eight people speak in turn."), "workshops:new", "?format=focus"),
+    Method(_("Prospective scenarios"), _("Four futures, then recommendations."), "workshops:new", "?format=foresight"),
+    Method(_("Participatory budget"), _("Residents propose projects, then vote."), "consultations:budget_new"),
+    Method(_("Field survey"), _("Interviews, coded and compared between sites."), "consultations:survey_new"),
+    Method("Connecteur Recherche", _("Researchers and practitioners meet on one theme."), "library:new_session"),
+    Method(
+        _("Lockdown help directory"),
+        _("Residents propose listings and referents check them, as in Lyon."),
+        "crisis:start",
+        "?event=confinement-sanitaire",
+    ),
+)
 TOOLS = (
+    PLAN,
     WELFARE_CALLS,
     MUTUAL_AID,
     DIRECTORY,
@@ -115,6 +173,7 @@ TOOLS = (
     ACTORS,
     PARTICIPATION,
     SESSIONS,
+    NOTEBOOKS,
 )
 
 

@@ -1,6 +1,6 @@
 """Forms for site-wide settings.
 
-Each field is named after its environment variable, in lower case and without `BOUCLE_`.
+Each setting's field is named after its environment variable, in lower case and without `BOUCLE_`.
 """
 
 import os
@@ -24,6 +24,7 @@ from boucle.foundation.sms import backends
 from boucle.foundation.territories.basemap.photos import PROVIDERS
 from boucle.foundation.voice.backends import sip
 from boucle.site.registry.accessibility import AUDIT_PATTERN
+from boucle.site.setup.purposes import PURPOSES
 
 LOGO_PIXELS = 160  # small, so that a public page stays under 50 kB
 BREVO_SENDER = re.compile(r"[A-Za-z0-9]{0,11}|[0-9]{12,15}")
@@ -114,6 +115,16 @@ class SettingsForm(django_internals.AfterFieldsForm):
             return match[0] if field is None or field.disabled else _("“%(words)s”") % {"words": field.label}
 
         return VARIABLE.sub(replace, text)
+
+
+class PurposesForm(forms.Form):
+    purposes = forms.MultipleChoiceField(
+        label=gettext_lazy("What is this site for?"),
+        help_text=gettext_lazy("The steps and the menu follow. Every tool stays available under “Other tools”."),
+        choices=[(key, each.label) for key, each in PURPOSES.items()],
+        widget=forms.CheckboxSelectMultiple,
+        error_messages={"required": gettext_lazy("Tick at least one use.")},
+    )
 
 
 class LogoForm(forms.Form):

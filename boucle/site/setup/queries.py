@@ -6,23 +6,35 @@ from django.conf import settings
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.after.library.enums import ArticleType
+from boucle.after.library.models import Article, Draft
 from boucle.before.plans.models import Interview, Plan
 from boucle.before.town.models import Finding
 from boucle.during.crisis.models import Source
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Invitation, User
-from boucle.foundation.core.counts import count_together
+from boucle.foundation.core.counts import compile_test, count_together
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.enums import Status
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.models import Territory
+from boucle.site.setup import purposes
 from boucle.site.setup.datasets import queries as datasets_queries
+from boucle.together.consultations.models import Survey
 
 EMAIL_TESTED = "email_tested"  # stored once the mail server accepts a test
 POSTPONED = "postponed:"  # prefix of a stored step key
+STEP_PURPOSES = {  # the other steps are for every site
+    "map": {purposes.PLAN, purposes.DIRECTORY},
+    **{key: {purposes.PLAN} for key in ("sms", "sources", "plan", "exercise")},
+    **{key: {purposes.DIRECTORY} for key in ("directory", "listings")},
+    "participation": {purposes.PARTICIPATION},
+    "research": {purposes.RESEARCH},
+}
 
 
 @dataclass(frozen=True)
@@ -39,6 +51,9 @@ class Step:
 class Checklist:
     steps: list[Step]
     postponed: set[str]  # keys
+    territory: Territory | None
+    purposes: list[str]
+    has_answered: bool  # what the site is for
 
     @property
     def done_count(self) -> int:
@@ -63,12 +78,27 @@ def build_checklist(user: User) -> Checklist:
             "plans": Plan.objects.all(),
             "interviews": Interview.objects.filter(territory__in=[scope.territory_id] if scope else [0]),
             "exercises": Situation.objects.filter(nature=Nature.EXERCISE),
+            "crises": Situation.objects.public(),
+            "listings": compile_test(Contribution.objects.filter(kind="initiative")),
+            "projects": Contribution.objects.filter(kind__in=("workshop", "consultation")),
+            "surveys": Survey.objects.all(),
+            "drafts": Draft.objects.all(),
+            "sessions": Article.objects.filter(type=ArticleType.SESSION),
         }
     )
     steps = _list_site_steps(stored, counts)
     if scope:
-        steps = [_build_data_step(scope.territory, counts), *steps, *_list_territory_steps(scope.territory, counts)]
-    return Checklist(steps, {name.removeprefix(POSTPONED) for name in stored if name.startswith(POSTPONED)})
+        place = scope.territory
+        steps = [_build_data_step(place, counts), *steps, *_list_territory_steps(place, counts)]
+        steps += _list_method_steps(place, counts)
+    chosen = purposes.list_chosen(stored)
+    return Checklist(
+        [step for step in steps if step.key not in STEP_PURPOSES or STEP_PURPOSES[step.key] & set(chosen)],
+        {name.removeprefix(POSTPONED) for name in stored if name.startswith(POSTPONED)},
+        scope.territory if scope else None,
+        chosen,
+        purposes.SETTING in stored,
+    )
 
 
 def _list_site_steps(stored: dict[str, str], counts: dict[str, int]) -> list[Step]:
@@ -101,7 +131,13 @@ def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[
     slug = [territory.slug]
     has_colleagues = bool(counts["members"] or counts["invitations"])
     return [
-        Step("colleagues", _("Colleagues"), _("Invite the crisis team."), reverse("accounts:invite"), has_colleagues),
+        Step(
+            "colleagues",
+            _("Colleagues"),
+            _("Invite those who will work with you."),
+            reverse("accounts:invite"),
+            has_colleagues,
+        ),
         Step(
             "sources",
             _("Official sources"),
@@ -116,6 +152,40 @@ def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[
             _("Play a scenario. No alert is sent to residents."),
             reverse("crisis:start", args=slug, query={"nature": Nature.EXERCISE.value}),
             bool(counts["exercises"]),
+        ),
+    ]
+
+
+def _list_method_steps(territory: Territory, counts: dict[str, int]) -> list[Step]:
+    slug = [territory.slug]
+    return [
+        Step(
+            "directory",
+            _("Open the help directory"),
+            _("Say what is happening, and invite a referent for each theme."),
+            reverse("crisis:start", args=slug, query={"event": "confinement-sanitaire"}),
+            bool(counts["crises"]),
+        ),
+        Step(
+            "listings",
+            _("First listings"),
+            _("Import a list that you already have."),
+            reverse("opendata:import", args=slug),
+            bool(counts["listings"]),
+        ),
+        Step(
+            "participation",
+            _("First Delphi survey or workshop"),
+            _("Choose a method: its steps are ready."),
+            reverse("site:participation_new", args=slug),
+            bool(counts["projects"] or counts["surveys"]),
+        ),
+        Step(
+            "research",
+            _("First research session"),
+            _("Prepare one, or import the report of a past one."),
+            reverse("library:sessions", args=slug),
+            bool(counts["drafts"] or counts["sessions"]),
         ),
     ]
 

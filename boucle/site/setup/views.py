@@ -47,8 +47,8 @@ from boucle.foundation.sms.actions import outcome, receive, rehearse
 from boucle.foundation.sms.backends.base import GatewayError
 from boucle.foundation.territories.models import Logo, Territory
 from boucle.foundation.voice import queries as voice_queries
+from boucle.site.setup import actions, queries
 from boucle.site.setup import forms as setup_forms
-from boucle.site.setup import queries
 
 YEAR_SECONDS = 365 * 24 * 60 * 60
 
@@ -145,17 +145,25 @@ def key_list(request: HttpRequest) -> HttpResponse:
 
 @member_view("GET", "POST")
 def checklist(request: MemberRequest) -> HttpResponse:
-    """Show an administrator what is still to set up. POST postpones a step."""
+    """Show an administrator what is still to set up. POST says what the site is for, or postpones a step."""
     administrator.check_administrator(request)
     stored_settings.refresh()  # another process may have just saved
     found = queries.build_checklist(request.user)
-    if request.method == "POST":
+    is_answer = "answers" in request.POST
+    initial = {"purposes": found.purposes if found.has_answered else []}
+    form = setup_forms.PurposesForm(request.POST if is_answer else None, initial=initial)
+    if form.is_valid():
+        actions.save_purposes(territory=found.territory, before=found.purposes, chosen=form.cleaned_data["purposes"])
+        return redirect("site:setup")
+    if request.method == "POST" and not is_answer:
         keys = {step.key for step in found.steps} & set(request.POST.getlist("postpone"))
         save_settings(values={f"{queries.POSTPONED}{key}": "1" for key in keys})
         return redirect("site:setup")
     serves_france = Territory.objects.filter(is_open=True, country="FR").exists()
     context = {"checklist": found, "serves_france": serves_france, "time_zone": diagnostics.diagnose_time_zone()}
-    return render(request, "site/setup/checklist.html", context)
+    return render(
+        request, "site/setup/checklist.html", context | {"form": form}, status=form_pages.get_form_status(form)
+    )
 
 
 @require_safe

@@ -13,8 +13,8 @@ from boucle.foundation.accounts.views.current_user import MemberRequest, member_
 from boucle.foundation.core.counts import count_together
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.territories import actions as territories_actions
 from boucle.site.registry import staff_menu, tools
+from boucle.site.setup import actions as setup_actions
 
 TOOLS_BY_KEY = {key: tool for tool in tools.TOOLS for key in tool.keys}
 
@@ -31,16 +31,15 @@ def tool_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     if request.method == "POST":
         data = SwitchForm.parse(request)
         tool = or_404(TOOLS_BY_KEY.get(data["tool"]))
-        for key in tool.former_keys:
-            territories_actions.switch_tool(territory=territory, key=key, is_on=False)
-        territories_actions.switch_tool(territory=territory, key=tool.key, is_on=data["is_on"])
+        setup_actions.switch_tool(territory=territory, tool=tool, is_on=data["is_on"])
         if data["is_on"]:
             messages.success(request, _format_added(tool))
         return redirect(request.path)
     counts = count_together(tools.select_records(tools.TOOLS, [territory.pk]))
     holding_data = {tool for tool in tools.TOOLS if tools.holds_data(tool, counts)}
-    switched_on = {TOOLS_BY_KEY.get(key) for key in territory.tools.split()}
+    switched_on = {tool for tool in tools.TOOLS if tool.is_on(territory)}
     context = {
+        "methods": [(each, reverse(each.route, args=[slug]) + each.query) for each in tools.METHODS],
         "unused": [tool for tool in tools.TOOLS if tool not in holding_data and tool not in switched_on],
         "used": [
             (tool, reverse(tool.route, args=[slug]) + KEEP_MAIN_MENU, tool in holding_data)

@@ -56,6 +56,7 @@ TERRITORY = "consultation__contribution__territory"
 FACILITATORS.append(Q(pk__in=Consultation.objects.filter(closed_at=None).values("facilitator")))
 declare(
     PARTICIPATION,
+    Table("consultations.Consultation", text="method_notes", territory="contribution__territory"),
     Table("consultations.Item", text="text detail", territory=TERRITORY),
     Table("consultations.Idea", text="assessment", territory=TERRITORY),
     Table("consultations.ProjectUpdate", text="text", territory=f"project__{TERRITORY}"),

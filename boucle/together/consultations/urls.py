@@ -17,6 +17,7 @@ from boucle.together.consultations.opinions.views import results as opinions_res
 from boucle.together.consultations.opinions.views import voting as opinions_voting
 from boucle.together.consultations.panel import import_views, paper_letters
 from boucle.together.consultations.panel import views as panel_views
+from boucle.together.consultations.results import notes as results_notes
 from boucle.together.consultations.results import views as results_views
 from boucle.together.consultations.rounds import views as rounds_views
 from boucle.together.consultations.setup.views import consultation, items, rule, sharing
@@ -60,6 +61,7 @@ facilitator_patterns = [
     path(f"{FACILITATE}copy/", sharing.copy_consultation, name="copy"),
     path(f"{FACILITATE}team/", sharing.edit_team, name="team"),
     path(f"{FACILITATE}synthesis/", synthesis.edit_synthesis, name="synthesis"),
+    path(f"{FACILITATE}report/", results_notes.edit_notes, name="notes"),
     path(f"{FACILITATE}reasons/", codebook.reason_list, name="reasons"),
     path(f"{FACILITATE}decision/", decisions_views.decision_page, name="decision"),
     path(f"{FACILITATE}decision/plan/", decisions_views.propose_plan_change, name="plan"),

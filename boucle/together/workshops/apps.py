@@ -15,6 +15,7 @@ class WorkshopsConfig(AppConfig):
         from boucle.before.plans import events as plans_events
         from boucle.before.plans import registry as plans_registry
         from boucle.foundation.lifecycle import registry
+        from boucle.together.consultations import events as consultations_events
         from boucle.together.workshops.lineage import actions as lineage_actions
         from boucle.together.workshops.lineage import queries as lineage_queries
         from boucle.together.workshops.models import Workshop
@@ -22,6 +23,7 @@ class WorkshopsConfig(AppConfig):
         from boucle.together.workshops.steps.actions import workshop
 
         plans_registry.NOTE_PANELS.append(lineage_queries.build_section_panel)
+        consultations_events.round_closed.connect(lineage_actions.refresh_verdicts)
         plans_events.note_answered.connect(lineage_actions.notify_plan_decision)
         registry.register_kind(
             registry.Kind(

@@ -24,7 +24,11 @@ FACILITATORS.append(Q(pk__in=Workshop.objects.filter(ended_at=None).values("faci
 declare(
     PARTICIPATION,
     Table("workshops.Participant", "nickname role"),
-    Table("workshops.Card", text="text role sheet reason project", territory="step__workshop__contribution__territory"),
+    Table(
+        "workshops.Card",
+        text="text role sheet reason project delphi",
+        territory="step__workshop__contribution__territory",
+    ),
     Table("workshops.Wording", text="text project", territory="card__step__workshop__contribution__territory"),
     Table("workshops.Mark", text="reason", territory="step__workshop__contribution__territory"),
     Table("workshops.LateObjection", text="reason", territory="step__workshop__contribution__territory"),

@@ -82,7 +82,7 @@ def check_whole(row: Consultation, found: Content) -> None:
             each
         )
         assert all(client.get(file["path"]).status_code == 200 for file in each["files"])
-    assert all(row_cells["topic"] in page and row_cells["said"] in page for row_cells in found["checklist"])
+    assert all(line["topic"] in page and line["said"] in page for line in found["checklist"] if line["said"])
     printed = client.get(consultation_url(row, "report_pdf"))
     assert (printed["Content-Type"], printed.content[:5]) == ("application/pdf", b"%PDF-")
 
@@ -368,7 +368,7 @@ def test_the_json_of_a_report_is_the_content_of_its_page() -> None:
     assert json.loads(plain(json.dumps(report.serialize_report(made), ensure_ascii=False))) == get_report_json(row)
     tables = [each["table"] for each in get_report_json(row)["sections"] if each["table"]]
     assert {tuple(table) for table in tables} == {("caption", "head", "rows")}
-    assert made.filled == sum(1 for one in made.checklist if one.said) < len(made.checklist)
+    assert len(made.answered) == sum(1 for one in made.checklist if one.said) < len(made.checklist)
 
 
 @pytest.mark.parametrize("make", [lambda: mapped()[0], lambda: dotted([{0: 1}] * 3), lambda: voted([1] * 3)])

@@ -176,7 +176,7 @@ def test_a_distance_is_shown_for_a_precise_location_not_for_a_commune_centre(pla
 def test_the_table_of_the_page_is_the_one_that_a_spreadsheet_opens(place: Territory) -> None:
     actors.actor("Régie des eaux")
     search.work()
-    assert re.search(r'href="[^"]*format=csv[^"]*tableur=1"[^>]*>CSV', read(f"/t/{place.slug}/actors/"))
+    assert re.search(r'href="[^"]*format=csv[^"]*tableur=1[^>]*>CSV', read(f"/t/{place.slug}/actors/"))
 
 
 def test_an_empty_directory_invites(place: Territory) -> None:

@@ -81,8 +81,8 @@ def test_the_plenary_shows_the_grid_and_placements_of_a_table_without_a_summary(
     made = lead(client, "liege", 7)
     assert "/themes/" not in read(client, f"/workshops/{made.contribution.reference}/lead/")
     press(client, made, "go", step=8)
-    table, model, heron = Table.objects.all()[1], Card.objects.all()[1], join(made, "Héron")
-    grid, plane = table.steps.all()
+    table, model, heron = Table.objects.all()[1], made.steps.get(number=7).cards.all()[1], join(made, "Héron")
+    grid, plane, _judge, _pilot = table.steps.all()
     person = Participant.objects.get()
     tables_actions.assign_table(table=table, user=made.facilitator, participant=person)
     assert send(heron, made, "write", step=grid.number, about=model.pk, text="Trop lent") == ""
@@ -231,8 +231,8 @@ def test_criteria_are_edited_once_and_a_copy_keeps_the_preparation_only(client: 
     made = lead(client, "liege", 8)
     url, model, grid = (
         f"/workshops/{made.contribution.reference}/lead/",
-        Card.objects.earliest("pk"),
-        made.steps.get(type="grid"),
+        made.steps.get(number=7).cards.earliest("pk"),
+        made.steps.get(type="grid", position=1),
     )
     assert send(join(made, "Héron"), made, "write", step=grid.number, about=model.pk, lane=4, text="Simple") == ""
     sheets = {"title": "Modèles", "minutes": 15}
@@ -247,7 +247,7 @@ def test_criteria_are_edited_once_and_a_copy_keeps_the_preparation_only(client: 
     assert device.get(url).status_code == 403
     client.post(f"{url}settings/", {"copy": ""})
     copy = workshops.result(Workshop.objects.latest("pk"), grid.number)
-    assert (len(copy.board.tables), len(copy.board.cards), copy.board.people) == (3, 4 + 3, [])
+    assert (len(copy.board.tables), len(copy.board.cards), copy.board.people) == (3, 1 + 4 + 3, [])
     assert copy.sheets[0].texts == workshops.result(made, 7).sheets[0].texts and copy.sheets[0].card != model
 
 

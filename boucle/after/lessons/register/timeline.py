@@ -21,7 +21,7 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.figure import Figure, Table
-from boucle.foundation.lifecycle.enums import LinkType
+from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.models import Contribution, Revision
 from boucle.foundation.tasks.models import Task
 
@@ -56,6 +56,7 @@ class ChangeDisplay:
 class LessonTimeline:
     testimonies: list[Testimony]
     earlier: list[Lesson]  # lessons from which this lesson was learnt
+    articles: list[Contribution]  # of the library, from which it was learnt
     later: list[Lesson]  # lessons learnt from this lesson
     recommendations: list[Recommendation]
     decisions: list[Decision]
@@ -82,6 +83,7 @@ def build_timeline(lesson: Lesson, user: accounts_queries.AnyUser) -> LessonTime
         earlier=list(
             queries.select_lessons().filter(condition, pk__in=sources.values("pk")).order_by("observed_on", "pk")
         ),
+        articles=list(sources.filter(kind="sheet", state=State.PUBLISHED)),
         later=list(
             queries.select_lessons().filter(condition, pk__in=derived.values("pk")).order_by("observed_on", "pk")
         ),

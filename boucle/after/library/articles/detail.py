@@ -31,6 +31,7 @@ MAX_RELATED = 4
 EMPTY_ALT_PATTERN = re.compile(r"!\[\s*\]\((image:\d+)\)")
 GROUP_LABELS = {
     ArticleType.SESSION: gettext_lazy("Sessions"),
+    ArticleType.QUESTION: gettext_lazy("Questions for researchers"),
     ArticleType.LEAD: gettext_lazy("Leads"),
     ArticleType.FIELDWORK: gettext_lazy("Fieldwork"),
     ArticleType.REFERENCE: gettext_lazy("References"),

@@ -20,23 +20,27 @@ from boucle.after.library.engine import formats
 from boucle.after.library.enums import ArticleType
 from boucle.after.library.models import Article, Notebook
 from boucle.after.library.notebooks import queries as notebooks_queries
-from boucle.after.library.publications import documents
+from boucle.after.library.publications import booklets, documents
 from boucle.commons.moderation.queries import versions
 from boucle.commons.opendata import exports
 from boucle.commons.search.counts import actions as counts_actions
 from boucle.commons.search.lists import pagination, parser
 from boucle.during.initiatives.enums import PARENTS
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import form_pages, page_cache
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import ProposalResult
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
+from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 
 IMAGE_CACHE_SECONDS = 365 * 24 * 60 * 60
@@ -78,7 +82,27 @@ def _build_article_context(request: HttpRequest, article: Article) -> dict[str, 
         "cite_formats": [(file_format.name, file_format.label) for file_format in formats.FORMATS.values()],
         "may_link": article.type == ArticleType.SESSION
         and accounts_rules.can_coordinate(request.user, article.contribution.territory_id),
+        **_build_staff_context(request, article),
         "session_formats": documents.FORMATS,
+    }
+
+
+def _build_staff_context(request: HttpRequest, article: Article) -> dict[str, Any]:
+    """A coordinator may act on a lead of another territory, such as their group's, in their own."""
+    if not request.user.is_authenticated or not article.contribution.is_public:
+        return {}
+    row = article.contribution
+    is_own = accounts_rules.can_coordinate(request.user, row.territory_id)
+    coordinated = accounts_queries.list_scopes(request.user).filter(post=Post.COORDINATOR).first()
+    context = {"can_classify": is_own and article.type in (ArticleType.SESSION, *booklets.TYPE_ORDER)}
+    if coordinated is None or not article.can_be_taken_up:
+        return context
+    place = row.territory if is_own else coordinated.territory
+    lessons = Contribution.objects.filter(kind="lesson", territory=place, links_out__target=row)
+    return context | {
+        "acting_in": place,
+        "lessons": lessons.exclude(state=State.WITHDRAWN),
+        "tasks": Task.objects.filter(origin=row, territory=place),
     }
 
 

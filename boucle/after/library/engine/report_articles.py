@@ -69,6 +69,7 @@ def list_remaining_names(report: ReportData, articles: list[PlannedArticle]) -> 
     others = []
     for article in articles:
         text = f"{article.title}.\n{article.text}\n{article.extra.get('part', '')}"
+        text += f".\n{article.extra.get('topic', '')}"
         for speaker in (each for each in speakers if each["agreed"] and each["name"]):
             text = text.replace(speaker["name"], "…")
         texts.append(text)
@@ -142,6 +143,7 @@ class ArticlePlanner:
             links.linkify(session["introduction"]) or session["title"],
             held_on=session["date"] or None,
             speakers=[self.plan_speaker(each) for each in session["speakers"]],
+            topic=self.mask(session.get("topic", "")),
         )
         retained = [piece for piece in session["pieces"] if piece["kept"]]
         return PlannedSession(
@@ -168,6 +170,7 @@ class ArticlePlanner:
             piece["text"],
             part=self.mask(piece["part"])[:160],
             speakers=[self.plan_speaker({**each, "profile": ""}) for each in proposers],
+            topic=self.mask(piece.get("topic", "")),
             link=piece["links"][0] if piece["links"] else "",
             item=piece["item"],
             authors=piece["item"].get("author", []),

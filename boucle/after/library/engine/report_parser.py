@@ -27,6 +27,7 @@ SECTION_PREFIXES = (
     ("speakers", ("intervenant", "participant", "orateur", "temoin")),
     ("lead", ("piste",)),
     ("fieldwork", ("terrain",)),
+    ("question", ("questions des praticiens", "questions de recherche", "questions aux chercheurs")),
     ("reference", ("ressource", "reference", "bibliographie")),
 )
 MAX_HEADING_LENGTH = 60

@@ -13,7 +13,7 @@ from boucle.after.library.engine.items import Item
 from boucle.foundation.core import text
 from boucle.foundation.core.text import shorten
 
-PIECE_TYPES = ("lead", "fieldwork", "reference")
+PIECE_TYPES = ("lead", "fieldwork", "question", "reference")
 ARROW = re.compile(r"^\s*(?:→|->|⇒|➔)\s*")
 BULLET = re.compile(r"^\s*[-•*–]\s+")
 MIN_TITLE_LENGTH, MAX_TITLE_LENGTH, MAX_HEADING_LENGTH = 40, 120, 140

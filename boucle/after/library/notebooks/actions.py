@@ -2,21 +2,25 @@
 
 from collections.abc import Sequence
 from typing import Any
+from uuid import UUID
 
+from django.conf import settings
 from django.db import transaction
 from django.db.models import Max
 from django.utils.text import slugify
 from django.utils.translation import gettext as _
 
-from boucle.after.library.enums import NotebookPreset
+from boucle.after.library.enums import ArticleType, NotebookPreset
 from boucle.after.library.models import Entry, Notebook
 from boucle.after.library.notebooks import presets
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.enums import Origin
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Phase
@@ -44,8 +48,8 @@ def create_notebook(*, territory: Territory, user: User, title: str, introductio
 
 
 @transaction.atomic
-def start_kit(*, territory: Territory, user: User) -> Notebook:
-    """Return the territory's kit, after creating and filling it if it has none."""
+def start_kit(*, territory: Territory, user: User, is_filled: bool = True) -> Notebook:
+    """Return the territory's kit, after creating it if it has none. With `is_filled`, it gets the supplied sheets."""
     accounts_rules.check_coordinate(user, territory.pk)
     Territory.objects.select_for_update().get(pk=territory.pk)  # a double click must not make two
     if existing := territory.notebooks.filter(preset=NotebookPreset.KIT).first():
@@ -56,9 +60,36 @@ def start_kit(*, territory: Territory, user: User) -> Notebook:
     notebook.preset = NotebookPreset.KIT
     notebook.is_open = True
     _save_and_invalidate(notebook)
-    for sheet in presets.list_kit_sheets():
+    for sheet in presets.list_kit_sheets() if is_filled else ():
         write_entry(notebook=notebook, user=user, content=sheet, chapter=Phase(sheet["phase"]).label.capitalize())
     return notebook
+
+
+@transaction.atomic
+def add_recommendation(
+    *, kit: Notebook, user: User, content: dict[str, Any], source: str, origin_key: str, form_key: UUID
+) -> Contribution:
+    """Publish a recommendation as a sheet of the kit, under its `phase`. `origin_key` names its survey or card."""
+    accounts_rules.check_coordinate(user, kit.territory_id)
+    by = Principal(user=user)
+    created = lifecycle_actions.propose(
+        kind="sheet",
+        territory=kit.territory,
+        content={**content, "variety": ArticleType.KIT.value, "language": settings.LANGUAGE_CODE[:2]},
+        by=by,
+        origin=Origin.STAFF,
+        source=source,
+        source_key=f"{origin_key}:{form_key}",
+        form_key=form_key,
+    )
+    if created.is_new:
+        article = lifecycle_actions.publish(contribution=created.contribution, by=by)
+        alike = kit.entries.filter(contribution__sheet__phase=content["phase"]).exclude(chapter="").first()
+        with site_language():
+            chapter = alike.chapter if alike else Phase(content["phase"]).label.capitalize()
+            why = _("Source: %(source)s") % {"source": source}
+        add_entry(notebook=kit, user=user, reference=article.reference, chapter=chapter, why=why)
+    return created.contribution
 
 
 @transaction.atomic

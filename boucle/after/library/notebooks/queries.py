@@ -20,12 +20,13 @@ from boucle.after.library.enums import ArticleType, Licence, NotebookPreset
 from boucle.after.library.models import Article, Entry, Notebook
 from boucle.after.library.publications import booklets
 from boucle.foundation.core import formatting
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.enums import PUBLIC_NATURES, Phase
 from boucle.foundation.territories.models import Territory
 
 
@@ -86,7 +87,15 @@ def list_chapters(notebook: Notebook, age: str = "") -> list[NotebookChapter]:
         notebook_chapters.setdefault(entry.chapter, NotebookChapter(entry.chapter, [])).entries.append(
             _build_entry_display(entry)
         )
-    return list(notebook_chapters.values())
+    chapters = list(notebook_chapters.values())
+    return sorted(chapters, key=_rank_phase) if notebook.preset == NotebookPreset.KIT else chapters
+
+
+def _rank_phase(chapter: NotebookChapter) -> int:
+    """Put before, during and after in that order, however they were filled, and the town's own chapters last."""
+    with site_language():
+        names = [str(label).capitalize() for label in Phase.labels]
+    return names.index(chapter.name) if chapter.name in names else len(names)
 
 
 def list_public_entries(notebook: Notebook) -> list[Entry]:

@@ -19,7 +19,7 @@ from boucle.foundation.documents.engine import escape_markdown
 
 Figures = dict[int, list[Figure]]  # by article id
 Groups = dict[str, dict[str, list[Article]]]  # by article type, then by sub-theme
-TYPE_ORDER = (ArticleType.LEAD, ArticleType.FIELDWORK, ArticleType.REFERENCE)
+TYPE_ORDER = (ArticleType.QUESTION, ArticleType.LEAD, ArticleType.FIELDWORK, ArticleType.REFERENCE)
 
 
 def build_session_booklet(article: Article) -> Booklet:
@@ -149,11 +149,11 @@ def _render_sub_themes(parts: dict[str, list[Article]], figures: Figures, level:
     blocks: list[str] = []
     for name, articles in parts.items():
         blocks += [booklet.format_heading(name, level)] if name else []
-        blocks.append("\n".join(booklet.as_list_item(_render_piece(article, figures)) for article in articles))
+        blocks.append("\n".join(booklet.as_list_item(render_piece(article, figures)) for article in articles))
     return booklet.join_blocks(blocks)
 
 
-def _render_piece(article: Article, figures: Figures) -> str:
+def render_piece(article: Article, figures: Figures) -> str:
     redo = _prefix_images_and_footnotes(article, article.redo, "b", figures.get(article.pk, []))
     return booklet.join_blocks(
         [_render_article_text(article, figures), *([f"**{_('How to replicate it')}**", redo] if redo else [])]

@@ -23,6 +23,7 @@ from boucle.foundation.actors.models import Actor
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
 Row = dict[str, Any]
@@ -47,13 +48,14 @@ def update_session(
     user: User,
     title: str,
     day: date,
+    topic: str = "",
     introduction: str = "",
     licence: str = "",
     organiser: Actor | None = None,
 ) -> Draft:
     with _edit(draft, user) as (locked, session):
         locked.title = title
-        session.update(title=title, date=day.isoformat(), introduction=introduction)
+        session.update(title=title, topic=topic, date=day.isoformat(), introduction=introduction)
         # `name` is published unmasked as the source, so it cannot be the title, which may name somebody.
         locked.found.update(title=title, name="", licence=licence, organiser=_get_reference(organiser))
     return locked
@@ -69,13 +71,15 @@ def save_speaker(
         _put(session["speakers"], row)
 
 
-def save_note(*, draft: Draft, user: User, key: UUID, variety: str, note: str, part: str = "", by: str = "") -> None:
-    """Add a lead, fieldwork or a resource, or replace the one that has this `key`. `by` is a speaker's key."""
+def save_note(
+    *, draft: Draft, user: User, key: UUID, variety: str, note: str, part: str = "", by: str = "", topic: str = ""
+) -> None:
+    """Add a note, or replace the one that has this `key`. `by` is a speaker's key; no `topic` means the session's."""
     piece = report_pieces.build_note(variety, part, note)
     if any(len(link) > MAX_LINK_LENGTH for link in piece.links):
         raise NotAllowedError(_("This link is too long: use a shorter one."))
     with _edit(draft, user) as (_locked, session):
-        _put(session["pieces"], {**asdict(piece), "key": key.hex, "note": note, "by": by})
+        _put(session["pieces"], {**asdict(piece), "key": key.hex, "note": note, "by": by, "topic": topic})
 
 
 def remove_row(*, draft: Draft, user: User, key: str) -> None:
@@ -85,7 +89,8 @@ def remove_row(*, draft: Draft, user: User, key: str) -> None:
         texts = [
             session["title"],
             session["introduction"],
-            *(each[name] for each in session["pieces"] for name in ("text", "part")),
+            session.get("topic", ""),
+            *(each.get(name, "") for each in session["pieces"] for name in ("text", "part", "topic")),
         ]
         if any(report_people.mask_names(each, names, "") != each for each in texts):
             raise NotAllowedError(_("The notes name this person: remove their name from the notes first."))
@@ -110,6 +115,15 @@ def link_profiles(
     if revised.has_waiting_revision:
         lifecycle_actions.publish(contribution=revised, by=by)
     actions.set_organiser(revised, _get_reference(organiser))
+
+
+@transaction.atomic
+def set_topics(*, article: Article, user: User, topics: Mapping[Article, str]) -> None:
+    """Give research themes to a session and its parts, or to an article of no session."""
+    accounts_rules.check_coordinate(user, article.contribution.territory_id)
+    for each, topic in topics.items():
+        Article.objects.filter(pk=each.pk).update(topic=topic)
+    territories_actions.bump_revision(territory_id=article.contribution.territory_id)
 
 
 @contextmanager

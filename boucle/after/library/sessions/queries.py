@@ -17,6 +17,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_within
 
 COLUMNS = {
+    "question": gettext_lazy("Questions for researchers"),
     "lead": gettext_lazy("Leads"),
     "fieldwork": gettext_lazy("Fieldwork"),
     "reference": gettext_lazy("Shared resources"),
@@ -48,7 +49,7 @@ def list_columns(draft: Draft) -> list[tuple[Any, list[dict[str, Any]]]]:
     session = get_session(draft)
     names = {each["key"]: each["name"] for each in session["speakers"]}
     notes = [
-        {**each, "detail": " · ".join(filter(None, (each["part"], names.get(each["by"]))))}
+        {**each, "detail": " · ".join(filter(None, (each.get("topic"), each["part"], names.get(each["by"]))))}
         for each in reversed(session["pieces"])
     ]
     return [(label, [each for each in notes if each["variety"] == type_]) for type_, label in COLUMNS.items()]

@@ -47,6 +47,7 @@ def create_session(request: MemberRequest, slug: str) -> HttpResponse:
     return form_pages.form_page(
         request,
         forms.NewSessionForm,
+        form_options={"place": place},
         save=lambda data: actions.create_session(territory=place, user=request.user, **data),
         next_url=_get_url,
         title=_("Prepare a session"),
@@ -56,7 +57,7 @@ def create_session(request: MemberRequest, slug: str) -> HttpResponse:
 
 @member_view("GET", "POST")
 def run_session(request: MemberRequest, key: str) -> HttpResponse:
-    """Record a session's leads, fieldwork and resources."""
+    """Record a session's questions, leads, fieldwork and resources."""
     draft = _get_live_draft(request, key)
     if draft.stage != DraftStage.CHECKING and request.method != "POST":  # a late note gets an error, and is not lost
         return redirect("library:draft", draft.key)
@@ -65,7 +66,7 @@ def run_session(request: MemberRequest, key: str) -> HttpResponse:
         request,
         forms.NoteForm,
         form_options={
-            "session": session,
+            "draft": draft,
             "initial": {"part": session["pieces"][-1]["part"] if session["pieces"] else ""},
         },
         save=lambda data: actions.save_note(draft=draft, user=request.user, **data),
@@ -94,7 +95,7 @@ def edit_session(request: MemberRequest, key: str) -> HttpResponse:
         draft,
         forms.SessionForm,
         actions.update_session,
-        form_options={"initial": initial},
+        form_options={"initial": initial, "place": draft.territory},
         title=_("Edit the session"),
     )
 
@@ -115,7 +116,7 @@ def edit_speaker(request: MemberRequest, key: str, row: str = "") -> HttpRespons
 def edit_note(request: MemberRequest, key: str, row: str) -> HttpResponse:
     """Correct a session's note."""
     draft = _get_live_draft(request, key)
-    options = {"session": queries.get_session(draft), "initial": _get_row(draft, "pieces", row)}
+    options = {"draft": draft, "initial": _get_row(draft, "pieces", row)}
     return _serve_form(
         request, draft, forms.NoteForm, actions.save_note, form_options=options, title=_("Edit the note"), row=row
     )

@@ -143,14 +143,14 @@ def _list_checklist_lines(
 
 
 def _list_option_lines(consultation: Consultation, budget_results: BudgetResults) -> Iterator[Line]:
-    yield Line(_("Origin and selection of the lines"), "")
+    yield Line(_("Origin and selection of the lines"), key="origins")
     yield Line(_("Number of lines"), formatting.format_integer(len(budget_results.box.options)))
     yield Line(
         _("Lines set aside by moderation"),
         formatting.format_integer(consultation.items.filter(is_withdrawn=True).count()),
     )
     if budget_results.has_money:
-        yield Line(_("Who estimated the costs and checked feasibility"), "")
+        yield Line(_("Who estimated the costs and checked feasibility"), key="costs")
 
 
 def _list_rule_lines(consultation: Consultation, budget_results: BudgetResults) -> Iterator[Line]:

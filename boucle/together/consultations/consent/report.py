@@ -155,8 +155,8 @@ def _list_checklist_lines(
     result: ConsentResult | None,
 ) -> Iterator[Line]:
     yield from checklist.list_question_and_method_lines(consultation)
-    yield Line(_("Facilitation and conflicts of interest"), "")
-    yield Line(_("Who wrote the first proposal, and from what"), "")
+    yield Line(_("Facilitation and conflicts of interest"), key="interests")
+    yield Line(_("Who wrote the first proposal, and from what"), key="origins")
     yield from checklist.list_people_lines(consultation, participation)
     yield Line(_("Number of participants"), describe_turnout(participation))
     yield from _list_process_lines(history)
@@ -191,7 +191,7 @@ def _list_rule_lines(consultation: Consultation) -> Iterator[Line]:
     yield Line(_("Who could object"), _("Any participant, at the objections step, under a number."))
     harm = _("A reason why the proposal would do harm, and, if its owner knows, what would lift it.")
     yield Line(_("Definition of an objection"), harm)
-    yield Line(_("Who judged that an objection is upheld, and how"), "")
+    yield Line(_("Who judged that an objection is upheld, and how"), key="objections")
     needed = queries.compute_quorum(consultation, 0, queries.count_electorate(consultation)).needed
     quorum_note = _("%(count)s people must answer.") % {"count": formatting.format_integer(needed)}
     yield Line(_("Quorum"), quorum_note if needed else _("No quorum."))

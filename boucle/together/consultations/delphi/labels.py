@@ -62,6 +62,14 @@ def get_item_badge(judged: JudgedItem) -> VerdictBadge:
     return get_verdict_badge(judged.verdict)
 
 
+def format_verdict(judged: JudgedItem) -> str:
+    """Give the verdict with what a reader far from the results needs: “Delphi, round 2: Rejection, 0 % agree”."""
+    values = {"round": judged.round, "verdict": get_item_badge(judged).label, "share": format_share(judged.share)}
+    if judged.share is None or judged.verdict == Verdict.TOO_FEW:
+        return _("Delphi, round %(round)s: %(verdict)s") % values
+    return _("Delphi, round %(round)s: %(verdict)s, %(share)s agree") % values
+
+
 def get_verdict_badge(verdict: Verdict) -> VerdictBadge:
     return {
         Verdict.AGREED: VerdictBadge(_("Agreement"), "is-success"),

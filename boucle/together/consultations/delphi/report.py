@@ -24,17 +24,14 @@ def build_delphi_report(consultation: Consultation) -> Report:
     answers = queries.load_answers(consultation)
     judged = [] if answers.is_hidden else verdicts.compute_item_verdicts(answers)
     turnout = queries.count_turnout(answers)
-    source = _(
-        "Adapted from the headings of ACCORD (PLoS Medicine 2024) and DELPHISTAR (PLoS One 2024). Information known "
-        "to the platform is pre-filled; the rest is marked as missing."
-    )
+    source = _("Adapted from the headings of ACCORD (PLoS Medicine 2024) and DELPHISTAR (PLoS One 2024).")
     lines = _list_checklist_lines(answers, judged, turnout)
     return report.build_report(consultation, _build_sections(answers, judged, turnout), source, lines)
 
 
 def _build_sections(answers: DelphiAnswers, judged: list[JudgedItem], turnout: PanelTurnout) -> Iterator[Section]:
     consultation = answers.consultation
-    yield from sections.list_intro_sections(consultation)
+    yield from sections.list_intro_sections(consultation, _build_questions_table(answers))
     yield Section(_("Who took part"), (), _build_turnout_table(turnout))
     yield from _list_theme_sections(consultation)
     yield Section(_("What the group decided"), _build_summary(answers, judged))
@@ -47,6 +44,16 @@ def _build_sections(answers: DelphiAnswers, judged: list[JudgedItem], turnout: P
     yield from sections.list_decision_sections(consultation)
     if not answers.is_hidden:
         yield _build_recompute_section(consultation)
+
+
+def _build_questions_table(answers: DelphiAnswers) -> Table | None:
+    """List the questions that have no verdict, such as the open ones. The proposals have their own tables."""
+    rows = tuple(
+        (item.text, str(ItemType(item.type).label), ", ".join(map(str, answers.asked.get(item.number, ()))) or "–")
+        for item in answers.items
+        if item.number not in answers.judged
+    )
+    return Table("", (_("Question asked"), _("Type of answer"), _("Asked in round")), rows) if rows else None
 
 
 def _list_theme_sections(consultation: Consultation) -> Iterator[Section]:
@@ -136,8 +143,8 @@ def _build_recompute_section(consultation: Consultation) -> Section:
 
 def _list_checklist_lines(answers: DelphiAnswers, judged: list[JudgedItem], turnout: PanelTurnout) -> Iterator[Line]:
     yield from checklist.list_question_and_method_lines(answers.consultation)
-    yield Line(_("Steering committee and how it was appointed"), "")
-    yield Line(_("Preparatory work"), "")
+    yield Line(_("Steering committee and how it was appointed"), key="committee")
+    yield Line(_("Preparatory work"), key="preparation")
     yield from _list_panel_lines(answers, turnout)
     yield from _list_round_lines(answers)
     yield from _list_rule_lines(answers)
@@ -147,10 +154,10 @@ def _list_checklist_lines(answers: DelphiAnswers, judged: list[JudgedItem], turn
 
 def _list_panel_lines(answers: DelphiAnswers, turnout: PanelTurnout) -> Iterator[Line]:
     yield checklist.build_access_line(answers.consultation, turnout.total.invited, len(turnout.lines))
-    yield Line(_("Selection and expertise of participants"), "")
+    yield Line(_("Selection and expertise of participants"), key="selection")
     yield checklist.build_population_line(turnout.total.population)
     yield checklist.build_anonymity_line(answers.consultation)
-    yield Line(_("Payment, and interests of participants"), "")
+    yield Line(_("Payment, and interests of participants"), key="interests")
 
 
 def _list_round_lines(answers: DelphiAnswers) -> Iterator[Line]:
@@ -158,7 +165,7 @@ def _list_round_lines(answers: DelphiAnswers) -> Iterator[Line]:
         _("Rounds and their dates"),
         _("; ").join(checklist.format_round_dates(consultation_round) for consultation_round in answers.rounds),
     )
-    yield Line(_("Piloting of the questions"), "")
+    yield Line(_("Piloting of the questions"), key="piloting")
     types = sorted({str(ItemType(item.type).label) for item in answers.items})
     yield Line(_("Response methods"), ", ".join(types))
     yield Line(_("Origin of the proposals"), _format_origins(answers))

@@ -45,6 +45,8 @@ class Consultation(models.Model):
     seed = models.PositiveIntegerField(default=1)  # public; seeds every random draw
     is_open_to_statements = models.BooleanField(default=False)  # participants may submit their own statements
     facilitator = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
+    # The facilitator's lines of the report, by key. Nullable, so that SQLite added it without dropping the triggers.
+    method_notes = models.JSONField(null=True, blank=True)
     ideas_until = models.DateField(null=True, blank=True)  # last day of a participatory budget's call for ideas
     opened_at = models.DateTimeField(null=True, blank=True)
     closes_at = models.DateTimeField(null=True, blank=True)

@@ -17,6 +17,7 @@ class Round(models.Model):
     introduction = models.TextField(max_length=4000, blank=True)  # Markdown
     opens_at = models.DateTimeField(null=True, blank=True)  # planned
     closes_at = models.DateTimeField(null=True, blank=True)  # planned; no answers are accepted after it
+    reminded_at = models.DateTimeField(null=True, blank=True)  # the last automatic reminder
     opened_at = models.DateTimeField(null=True, blank=True)
     closed_at = models.DateTimeField(null=True, blank=True)
 

@@ -24,6 +24,11 @@ class Survey(models.Model):
     def __str__(self) -> str:
         return self.title
 
+    @property
+    def kit_key(self) -> str:
+        """The start of the `source_key` of the kit's sheets that come from this survey."""
+        return f"survey:{self.pk}"
+
 
 class SurveySite(models.Model):
     survey = models.ForeignKey(Survey, models.CASCADE, related_name="sites")

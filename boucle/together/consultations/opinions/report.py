@@ -172,7 +172,7 @@ def _list_checklist_lines(
 
 
 def _list_statement_lines(consultation: Consultation) -> Iterator[Line]:
-    yield Line(_("Who wrote the first statements, and what they left out"), "")
+    yield Line(_("Who wrote the first statements, and what they left out"), key="origins")
     submitted = consultation.statements.count()
     asked = consultation.items.filter(source__isnull=False).count()
     message = ngettext(
@@ -185,7 +185,7 @@ def _list_statement_lines(consultation: Consultation) -> Iterator[Line]:
         _("Statements that participants submitted"),
         message if consultation.is_open_to_statements or submitted else closed,
     )
-    yield Line(_("Who moderated statements, and by which policy"), "")
+    yield Line(_("Who moderated statements, and by which policy"), key="moderation")
     withdrawn = formatting.format_integer(consultation.items.filter(is_withdrawn=True).count())
     yield Line(_("Statements set aside by moderation"), withdrawn)
     order = _("One at a time: new ones and those that divide come more often, and everybody may see them all.")

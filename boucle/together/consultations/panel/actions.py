@@ -127,16 +127,20 @@ def remind_nonrespondents(*, round: Round, user: User) -> int:  # noqa: A002  # 
     validators.require_open_round(round)
     if not consent_rules.expects_responses(round.consultation):
         raise NotAllowedError(_("Nothing is asked of people at this step: remind them at the next one."))
+    return send_reminders(round)
+
+
+def send_reminders(round_: Round) -> int:
     today = clock.today()
     nonrespondents = [
         panellist
-        for panellist in queries.select_nonrespondents(round)
+        for panellist in queries.select_nonrespondents(round_)
         if panellist.reminded_on != today and panellist.contact and panellist.contact.email
     ]
     for panellist in nonrespondents:
         panellist.reminded_on = today
         panellist.save(update_fields=["reminded_on"])
-    emails.send_reminders(nonrespondents, round)
+    emails.send_reminders(nonrespondents, round_)
     return len(nonrespondents)
 
 

@@ -1,6 +1,6 @@
 """Lines of a report's method checklist that all methods share.
 
-Each line is a topic that a reporting standard asks for. An empty answer is left for the facilitator to fill in.
+Each line is a topic that a reporting standard asks for. One with a key is for the facilitator to fill in.
 """
 
 from collections.abc import Iterator
@@ -22,14 +22,14 @@ def list_question_and_method_lines(consultation: Consultation) -> Iterator[Line]
         _("The title names the method"), f"{consultation.contribution.title} ({consultation.get_method_display()})"
     )
     yield Line(_("The question, and why it is asked"), documents_engine.to_plain_text(consultation.contribution.text))
-    yield Line(_("Rationale for the method"), "")
+    yield Line(_("Rationale for the method"), key="rationale")
     values = {"day": report.format_date(consultation.rule_locked_at), "hash": consultation.rule_hash[:12]}
     yield Line(_("A protocol written beforehand"), _("The rule, locked on %(day)s, hash %(hash)s…") % values)
 
 
 def list_people_lines(consultation: Consultation, turnout: queries.PublicTurnout) -> Iterator[Line]:
     yield build_access_line(consultation, turnout.invited, len(turnout.groups))
-    yield Line(_("Publicity and recruitment of participants"), "")
+    yield Line(_("Publicity and recruitment of participants"), key="publicity")
     yield build_population_line(turnout.population)
     yield build_anonymity_line(consultation)
 
@@ -87,6 +87,6 @@ def build_protocol_deviations_line() -> Line:
 
 def list_limitations_and_data_lines(published: str) -> Iterator[Line]:
     """Yield the checklist lines on limitations, funding and open data. `published` describes the downloads."""
-    yield Line(_("Limitations, as seen by participants"), "")
-    yield Line(_("Funding"), "")
+    yield Line(_("Limitations, as seen by participants"), key="limitations")
+    yield Line(_("Funding"), key="funding")
     yield Line(_("Data that anybody can recompute"), published)

@@ -47,10 +47,11 @@ class Section:
 
 @dataclass(frozen=True)
 class Line:
-    """A line of the method checklist. `said` is its answer, empty if the facilitator must fill it in."""
+    """A line of the method checklist. `said` is its answer; a line without one is only in the JSON."""
 
     topic: str
-    said: str  # a key of the released JSON
+    said: str = ""  # a key of the released JSON
+    key: str = ""  # in `Consultation.method_notes`, if the data cannot give the answer
 
 
 @dataclass(frozen=True)
@@ -65,13 +66,20 @@ class Report:
     checklist: tuple[Line, ...]
 
     @property
-    def filled(self) -> int:
-        return sum(bool(line.said) for line in self.checklist)
+    def answered(self) -> list[Line]:
+        return [line for line in self.checklist if line.said]
+
+    @property
+    def checklist_note(self) -> str:
+        """The standard, and how much of it is answered, since the other lines are left out."""
+        values = {"filled": len(self.answered), "total": len(self.checklist)}
+        return f"{self.checklist_source} " + _("Topics documented: %(filled)d of %(total)d.") % values
 
 
 def build_report(
     consultation: Consultation, sections: Iterable[Section], checklist_source: str, checklist: Iterable[Line]
 ) -> Report:
+    notes = consultation.method_notes or {}
     return Report(
         title=consultation.contribution.title,
         place=consultation.contribution.territory.name,
@@ -80,12 +88,8 @@ def build_report(
         reference=consultation.contribution.reference,
         sections=tuple(sections),
         checklist_source=checklist_source,
-        checklist=tuple(checklist),
+        checklist=tuple(replace(line, said=line.said or notes.get(line.key, "")) for line in checklist),
     )
-
-
-def get_missing_label() -> str:
-    return _("Not in the data: to be completed by the facilitator.")
 
 
 def serialize_report(report: Report) -> dict[str, Any]:
@@ -97,10 +101,10 @@ def serialize_report(report: Report) -> dict[str, Any]:
 
 
 def build_document(report: Report) -> Document:
-    rows = [(line.topic, line.said or get_missing_label()) for line in report.checklist]
-    checklist = Table("", (_("Expected report sections"), _("What the data say")), rows, widths=(2, 3))
+    rows = [(line.topic, line.said) for line in report.answered]
+    checklist = Table("", (_("Expected report sections"), _("In this consultation")), rows, widths=(2, 3))
     parts = [Part(section.title, blocks=list(_iter_blocks(section))) for section in report.sections]
-    parts.append(Part(_("Method checklist"), blocks=[Paragraph(report.checklist_source), checklist]))
+    parts.append(Part(_("Method checklist"), blocks=[Paragraph(report.checklist_note), checklist]))
     return Document(
         report.title, parts, place=report.place, state=report.method, header=f"{report.title} · {report.reference}"
     )

@@ -17,8 +17,8 @@ from boucle.together.consultations.results.report import File, Section
 from boucle.together.consultations.setup import rule_text
 
 
-def list_intro_sections(consultation: Consultation) -> Iterator[Section]:
-    yield Section(_("Questions asked"), report.split_paragraphs(consultation.contribution.text))
+def list_intro_sections(consultation: Consultation, questions: Table | None = None) -> Iterator[Section]:
+    yield Section(_("Questions asked"), report.split_paragraphs(consultation.contribution.text), questions)
     yield Section(_("The rule"), (*rule_text.describe_rule(consultation), _describe_rule_lock(consultation)))
 
 

@@ -51,7 +51,7 @@ def report_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         content = builders.build_method_report(consultation)
     except report.NotReadyError:
         return redirect("consultations:results", reference)  # that page explains that the map is being computed
-    context = {"row": consultation, "report": content, "missing_label": report.get_missing_label()}
+    context = {"row": consultation, "report": content}
     return page_cache.mark_public(
         render(request, "consultations/results/report.html", context), consultation.contribution.territory
     )

@@ -16,9 +16,10 @@ from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
+from boucle.together.consultations import events, rules
 from boucle.together.consultations import queries as consultations_queries
-from boucle.together.consultations import rules
 from boucle.together.consultations.ballots.actions import attendance
+from boucle.together.consultations.consent import rules as consent_rules
 from boucle.together.consultations.delphi import queries
 from boucle.together.consultations.delphi.verdicts import compute_verdict
 from boucle.together.consultations.engine import delphi_verdict
@@ -26,7 +27,9 @@ from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.ideas import actions as ideas_actions
 from boucle.together.consultations.ideas import queries as ideas_queries
 from boucle.together.consultations.models import Consultation, Item, Round, RoundItem
+from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import emails
+from boucle.together.consultations.rounds import notices
 from boucle.together.consultations.setup import decision_rule
 from boucle.together.consultations.setup.actions import lock_consultation
 
@@ -149,6 +152,8 @@ def close_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noq
     consultation.save(update_fields=["stage"])
     if consultation.method == Method.DELPHI:
         save_round_verdicts(consultation=consultation, round=round)
+    notices.notify_facilitators(round, by.user)
+    events.round_closed.send(sender=None, consultation=consultation)
     attendance.anonymize_attendance(round)
     territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
     return round
@@ -175,7 +180,9 @@ def close_consultation(*, consultation: Consultation, by: lifecycle_rules.Princi
 
 
 def process_due_rounds() -> int:
-    """Open and close the rounds that are due. Return how many. Safe with concurrent workers."""
+    """Open and close the rounds that are due, and return how many. Safe with concurrent workers."""
+    for ending in notices.list_to_remind():
+        _remind(ending)
     now = clock.now()
     count = 0
     due_to_close = Round.objects.filter(opened_at__isnull=False, closed_at=None, closes_at__lte=now)
@@ -184,6 +191,17 @@ def process_due_rounds() -> int:
         for round_ in consultation_rounds.select_related("consultation"):
             count += _try_as_system(action, round_)
     return count
+
+
+@transaction.atomic
+def _remind(round_: Round) -> None:
+    """Remind the panellists who have not sent their answers. A draft does not count as sent."""
+    consultation = lock_consultation(round_.consultation)
+    round_.refresh_from_db()  # another worker may have held the lock first
+    if notices.is_reminder_due(round_, clock.now()) and consent_rules.expects_responses(consultation):
+        round_.reminded_at = clock.now()
+        round_.save(update_fields=["reminded_at"])
+        panel_actions.send_reminders(round_)
 
 
 def _try_as_system(action: Callable[..., Round], round_: Round) -> int:

@@ -27,6 +27,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations import rules
 from boucle.together.consultations.coding import queries as coding_queries
@@ -172,6 +173,16 @@ def delete_item(*, item: Item, user: User) -> None:
 def check_never_asked(item: Item) -> None:
     if item.asked.filter(round__opened_at__isnull=False).exists():
         raise NotAllowedError(_("This has already been asked and can never be changed. Add another question."))
+
+
+@transaction.atomic
+def save_method_notes(*, consultation: Consultation, user: User, notes: dict[str, str]) -> None:
+    """Save the facilitator's lines of the report's checklist, by key."""
+    locked = lock_consultation(consultation)
+    rules.check_facilitate(locked, user)
+    locked.method_notes = (locked.method_notes or {}) | notes
+    locked.save(update_fields=["method_notes"])
+    territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
 
 
 def lock_consultation(consultation: Consultation) -> Consultation:

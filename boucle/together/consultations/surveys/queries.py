@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from django.db.models import Count, Q, QuerySet
 from django.utils.translation import gettext as _
 
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations import queries
 from boucle.together.consultations.engine import passages
@@ -36,6 +38,12 @@ class Comparison:
 
 def list_surveys(territory: Territory) -> QuerySet[Survey]:
     return Survey.objects.filter(territory__outward__outside=territory)
+
+
+def select_recommendations(survey: Survey) -> QuerySet[Contribution]:
+    """Select the published sheets of the town's kit that come from this survey."""
+    sheets = Contribution.objects.filter(kind="sheet", territory=survey.territory_id, state=State.PUBLISHED)
+    return sheets.filter(source_key__startswith=f"{survey.kit_key}:").order_by("pk")
 
 
 def select_interviews(survey: Survey) -> QuerySet[Interview]:

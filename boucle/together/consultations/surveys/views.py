@@ -213,6 +213,7 @@ def edit_synthesis(request: MemberRequest, number: int) -> HttpResponseBase:
             "table": queries.compare_sites(survey, is_public=False),
             "left_out": queries.select_interviews(survey).filter(consent_at=None).count(),
             "uncoded": queries.select_uncoded(survey),
+            "recommendations": queries.select_recommendations(survey),
         },
     )
 

@@ -100,7 +100,7 @@ def _list_checklist_lines(
     consultation: Consultation, turnout: queries.PublicTurnout, summaries: list[VoteSummary], paper_count: int
 ) -> Iterator[Line]:
     yield from checklist.list_question_and_method_lines(consultation)
-    yield Line(_("Who wrote the question, and what was read before voting"), "")
+    yield Line(_("Who wrote the question, and what was read before voting"), key="question")
     yield from checklist.list_people_lines(consultation, turnout)
     yield checklist.build_dates_line(consultation)
     yield from _list_secrecy_lines(turnout, paper_count)
@@ -124,7 +124,7 @@ def _list_secrecy_lines(turnout: queries.PublicTurnout, paper_count: int) -> Ite
     yield Line(_("Receipt"), receipt)
     entered = _("%(count)s, entered by the facilitator.") % {"count": formatting.format_integer(paper_count)}
     yield Line(_("Ballots on paper"), entered if paper_count else _("No paper ballots."))
-    yield Line(_("Who observed the count"), "")
+    yield Line(_("Who observed the count"), key="observers")
 
 
 def _list_rule_lines(consultation: Consultation, turnout: queries.PublicTurnout) -> Iterator[Line]:

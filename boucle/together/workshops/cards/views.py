@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import form_pages, page_cache
@@ -40,7 +41,7 @@ def card_detail(request: MemberRequest, reference: str, number: int) -> HttpResp
         raise Http404
     template = "workshops/cards/detail.html"
     if card.step.type != StepType.MODELS:
-        return render(request, template, _build_card_context(board, card))
+        return render(request, template, _build_card_context(board, card, user))
     form = _build_sheet_form(request, board, card, user)
     return form_pages.form_page(
         request,
@@ -49,11 +50,11 @@ def card_detail(request: MemberRequest, reference: str, number: int) -> HttpResp
         success=_("Your changes are saved."),
         next_url=access.build_dashboard_url(workshop, card.step.number),
         template=template,
-        get_context=lambda: _build_card_context(board, card),
+        get_context=lambda: _build_card_context(board, card, user),
     )
 
 
-def _build_card_context(board: Board, card: Card) -> dict[str, Any]:
+def _build_card_context(board: Board, card: Card, user: User) -> dict[str, Any]:
     workshop = board.workshop
     return steps_context.build_step_context(board, card.step) | {
         "card": card,
@@ -61,6 +62,8 @@ def _build_card_context(board: Board, card: Card) -> dict[str, Any]:
         "lineage": board.list_lineage(card)[:-1],
         "photos": [photo for photo in board.photos if photo.card_id == card.pk],
         "conversion_targets": conversion.list_targets(),
+        "can_add_to_kit": accounts_rules.can_coordinate(user, workshop.contribution.territory_id)
+        and not card.became.filter(source_key__startswith="card:").exists(),
         "became": card.became.exclude(kind="note"),
         "plan_changes": [change for change in lineage_queries.list_plan_changes(workshop) if change.card == card],
     }

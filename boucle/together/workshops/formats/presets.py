@@ -74,12 +74,12 @@ FORMATS: dict[str, Format] = {
     ),
     "liege": Format(
         _("Four planning models (Liège)"),
-        _("A morning. Talks, four model sheets, then three tables with a different method each, and conclusions."),
+        _("A morning. Three tables judge four models on the town’s own power cut, then say what a pilot needs."),
         (
             FormatStep("presentation", title=_("Welcome and registration"), minutes=15),
             FormatStep("presentation", title=_("Introduction and results of the Delphi survey"), minutes=25),
             FormatStep("presentation", title=_("What is a Living Lab?"), minutes=5),
-            FormatStep("presentation", title=_("The load-shedding plan")),
+            FormatStep("power_cut"),
             FormatStep("presentation", title=_("Social media in a crisis")),
             FormatStep("break"),
             FormatStep("sheets", models=liege.MODELS),
@@ -90,9 +90,9 @@ FORMATS: dict[str, Format] = {
                 minutes=120,
                 settings={"assigns_seats": True},
                 tables=(
-                    (_("Focus group"), "focus"),
-                    (_("Scenario workshop"), "comparison"),
-                    (_("Creative workshop"), "creative"),
+                    (_("Focus group"), "liege_focus"),
+                    (_("Scenario workshop"), "liege_comparison"),
+                    (_("Creative workshop"), "liege_creative"),
                 ),
             ),
             FormatStep("summary", title=_("Conclusions of the morning")),
@@ -214,7 +214,25 @@ TABLE_FORMATS: dict[str, Format] = {
     ),
     **{code: FORMATS[code] for code in ("focus", "creative", "scenario", "debrief", "innovation", "free")},
 }
-ALL_FORMATS = FORMATS | TABLE_FORMATS
+# Two hours each: the table's own method, then what all three share.
+LIEGE_METHODS = {
+    "liege_focus": (
+        FormatStep("talk", minutes=5),
+        FormatStep("turns", minutes=40),
+        FormatStep("group", (2,), minutes=15),
+        FormatStep("choose", (3,)),
+    ),
+    "liege_comparison": (FormatStep("models", (TOPIC,), minutes=50), FormatStep("plane", (TOPIC,), minutes=20)),
+    "liege_creative": (
+        FormatStep("passed_on"),
+        FormatStep("worst", minutes=15),
+        FormatStep("choose", (1, 2)),
+        FormatStep("project", (3,), minutes=25),
+    ),
+}
+LIEGE_ENDING = (FormatStep("judge", (TOPIC,)), FormatStep("pilot"))
+LIEGE_TABLES = {code: Format("", "", (*steps, *LIEGE_ENDING)) for code, steps in LIEGE_METHODS.items()}
+ALL_FORMATS = FORMATS | TABLE_FORMATS | LIEGE_TABLES
 
 # A debrief and a research session start from "Lessons". Released forms may still post these two formats.
 OFFERED_FORMATS = {code: each for code, each in FORMATS.items() if code not in ("research", "debrief")}

@@ -116,6 +116,23 @@ STEP_KINDS: dict[str, StepKind] = {
         40,
         CRITERIA,
     ),
+    "judge": StepKind(
+        StepType.GRID,
+        _("Judge the models"),
+        _("In this case, would each model reach its result, at what cost, and would people accept it?"),
+        _("Ask for a fact of the case behind each judgement. The tables’ grids are merged for the plenary."),
+        30,
+        (_("Efficacy"), _("Efficiency"), _("Social acceptability")),
+    ),
+    "pilot": StepKind(
+        StepType.CARDS,
+        _("Conditions for a pilot"),
+        _("To try this way of planning here, what does it take to start, and to keep going? One condition per card."),
+        _("Ask who can meet each condition. All these cards go to the plenary."),
+        20,
+        (_("To start"), _("To keep going")),
+        {"goes_to_plenary": True},
+    ),
     "roles": StepKind(
         StepType.ROLES,
         _("Role assignment"),
@@ -244,6 +261,16 @@ FORESIGHT_KINDS: dict[str, StepKind] = {
         _("A recommendation that holds in several futures is a priority."),
         30,
         (_("Before the crisis"), _("During the crisis"), _("After the crisis")),
+        {"by_phase": True},
     ),
 }
-ALL_STEP_KINDS = STEP_KINDS | FORESIGHT_KINDS
+POWER_CUT_KIND = StepKind(
+    StepType.MODELS,
+    _("The case: a power cut here"),
+    _("The tables will judge each model on this case."),
+    _("It comes from the town’s power cut test, and names no site. Without a test, it is a general case."),
+    20,
+    (_("The cut"), _("What stops")),
+    {"is_case": True},
+)
+ALL_STEP_KINDS = STEP_KINDS | FORESIGHT_KINDS | {"power_cut": POWER_CUT_KIND}

@@ -2,7 +2,8 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from typing import Any
 
 from django.db.models import Q
 from django.utils.translation import gettext as _
@@ -10,12 +11,15 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.enums import NoteResolution, NoteType
 from boucle.before.plans.models import Note, Section
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.registry import Panel
 from boucle.together.consultations import rules as consultations_rules
 from boucle.together.consultations.coding import queries as coding_queries
 from boucle.together.consultations.coding.themes import build_public_theme_table
-from boucle.together.consultations.enums import Stage
+from boucle.together.consultations.delphi import labels, verdicts
+from boucle.together.consultations.delphi import queries as delphi_queries
+from boucle.together.consultations.enums import ItemType, Method, Stage
 from boucle.together.consultations.models import Consultation, Quote
 from boucle.together.consultations.surveys import queries as surveys_queries
 from boucle.together.workshops.models import Card, Workshop
@@ -36,6 +40,7 @@ class Theme:
     consultation: Consultation | None  # None for a theme of a field survey
     quotes: list[Quote]
     survey_title: str = ""
+    delphi: dict[str, Any] = field(default_factory=dict)  # see `Card.delphi`
 
 
 @dataclass(frozen=True)
@@ -96,10 +101,27 @@ def _list_consultation_themes(consultation: Consultation) -> list[Theme]:
         Theme(f"code-{code.pk}", code.label, consultation, list(public.get(code.pk, ())))
         for code in coding_queries.list_codes(consultation)
     ]
-    return themes + [
-        Theme(f"item-{item.pk}", item.text, consultation, [quote for quote in quotes if quote.item_id == item.pk])
-        for item in consultation.items.filter(quotes__in=quotes).distinct()
-    ]
+    judged = map_verdicts(consultation)
+    for item in consultation.items.filter(Q(quotes__in=quotes) | Q(pk__in=judged)).distinct():
+        own = [quote for quote in quotes if quote.item_id == item.pk]
+        themes.append(Theme(f"item-{item.pk}", item.text, consultation, own, delphi=judged.get(item.pk, {})))
+    return themes
+
+
+@site_language()
+def map_verdicts(consultation: Consultation) -> dict[int, dict[str, Any]]:
+    """Return `Card.delphi` for each of a Delphi's proposals, by item id. One that is not rated yet says so."""
+    if consultation.method != Method.DELPHI:
+        return {}
+    unrated = consultation.items.filter(type=ItemType.SCALE, is_withdrawn=False)
+    found = {item: (_("Delphi: no verdict"), "") for item in unrated}
+    answers = delphi_queries.load_answers(consultation)
+    for each in [] if answers.is_hidden else verdicts.compute_item_verdicts(answers):
+        found[each.item] = (labels.format_verdict(each), labels.get_item_badge(each).style)
+    return {
+        item.pk: {"item": item.pk, "text": item.text, "label": label, "style": style}
+        for item, (label, style) in found.items()
+    }
 
 
 def load_quotes(cards: Iterable[Card]) -> dict[int, list[Quote]]:

@@ -48,7 +48,7 @@ def propose_plan_change(request: MemberRequest, reference: str, number: int) -> 
         request,
         source=workshop.contribution,
         addition=card.text,
-        reason=card.text,
+        reason=card.full_text,
         back_url=reverse("workshops:card", args=[reference, card.pk]),
         on_created=partial(actions.link_proposal, card=card, user=user),
     )

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.situations.enums import Phase
 from boucle.foundation.tasks.models import Task
 from boucle.together.consultations.engine import decision
 from boucle.together.consultations.models import Consultation, Quote
@@ -128,6 +129,11 @@ class Step(models.Model):
     def sets_topic(self) -> bool:
         """Whether the step rewords its table's question for the steps that follow."""
         return bool(self.settings.get("sets_topic") and self.table and self.source_id == self.table.breakout_id)
+
+    @property
+    def has_phase_lanes(self) -> bool:
+        """Whether its columns are before, during and after a crisis."""
+        return bool(self.settings.get("by_phase")) and len(self.lanes) == len(Phase)
 
     @property
     def speaker_id(self) -> int | None:
@@ -304,6 +310,8 @@ class Card(models.Model):
     consultation = models.ForeignKey(Consultation, models.SET_NULL, null=True, blank=True, related_name="+")
     # Linked rather than copied, so that a quote disappears here too if its author withdraws it.
     quotes = models.ManyToManyField(Quote, related_name="+", blank=True)
+    # If it is a Delphi's proposal: the `item`'s id and `text`, and its verdict's `label` and `style`.
+    delphi = models.JSONField(default=dict, db_default={})
     author = models.ForeignKey(Participant, models.SET_NULL, null=True, blank=True, related_name="cards")
     group = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="members")
     origins = models.ManyToManyField("self", symmetrical=False, related_name="children", blank=True)
@@ -343,6 +351,20 @@ class Card(models.Model):
         due_on = self.project.get("due_on")
         deadline = formatting.format_date(date.fromisoformat(due_on)) if due_on else ""
         return " · ".join(filter(None, [self.project.get("carrier"), deadline]))
+
+    @property
+    def delphi_verdict(self) -> str:
+        if not self.delphi or self.delphi["text"] == self.text:
+            return str(self.delphi.get("label", ""))
+        return _("%(verdict)s, on an earlier wording") % {"verdict": self.delphi["label"]}
+
+    @property
+    def full_text(self) -> str:
+        """The text as plain text gives it: a Delphi's proposal never travels without its verdict."""
+        return self.add_verdict(self.text)
+
+    def add_verdict(self, text: str) -> str:
+        return f"{text} [{self.delphi_verdict}]" if self.delphi else text
 
     @property
     def byline(self) -> str:

@@ -14,7 +14,7 @@ from boucle.together.workshops.steps.tallies import Tally
 
 COLUMNS = (
     *("card", "step", "column", "text", "author", "group", "origins", "dots", "aside", "written_at"),
-    *("table", "subject", "role", "key_point", "owner", "due_on", "x", "y", "number"),
+    *("table", "subject", "role", "key_point", "owner", "due_on", "x", "y", "number", "delphi"),
 )
 VOTE_COLUMNS = (
     *("step_number", "step", "table", "method", "closed", "card", "text", "rank", "dots", "paper", "selected", "tied"),
@@ -76,6 +76,7 @@ def _serialize_card(card: Card) -> dict[str, Any]:
         "table": step.table.name if step.table else "",
         "subject": card.subject_id,
         "role": card.role,
+        "delphi": card.delphi_verdict,
         "key_point": card.is_highlighted,
         "owner": fields.get("carrier", ""),
         "due_on": fields.get("due_on", ""),

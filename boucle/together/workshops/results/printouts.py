@@ -34,16 +34,18 @@ def build_board(result: StepResult) -> Document:
     step = result.step
     items: list[report.Item] = [Prose(Markdown(step.instruction))]
     for entry in filter(None, [result.topic, *result.starting_points] if step.is_writing else []):
-        items += [Paragraph(card.text, "quote") for card in (entry.card, *entry.members)]
+        items += [Paragraph(card.full_text, "quote") for card in (entry.card, *entry.members)]
     if step.is_writing and len(step.lanes) > 1 and len(result.rows) == 1:
         cells = result.rows[0].cells
         head = [cell.name for cell in cells]
-        row = ["\n\n".join(f"{one.card.number}. {one.card.text}" for one in cell.entries) for cell in cells]
+        row = ["\n\n".join(f"{one.card.number}. {one.card.full_text}" for one in cell.entries) for cell in cells]
         items.append(Table("", head, [row], widths=[1] * len(head), has_row_headers=False, row_height_mm=150))
     else:
         items += report.build_step(result, 2, set())
     if step.type == StepType.SUMMARY:
-        items.append(Bullets([Bullet(one.table.name, [card.text for card in one.key_cards]) for one in result.tables]))
+        items.append(
+            Bullets([Bullet(one.table.name, [card.full_text for card in one.key_cards]) for one in result.tables])
+        )
     return Document(
         _format_title(result), group_parts(items), layout="board", header=result.board.workshop.contribution.title
     )
@@ -56,7 +58,7 @@ def render_ballots_pdf(result: StepResult, url: str) -> bytes:
         "title": _format_title(result),
         "rule": rule % {"dots": dots},
         "boxes": dots,
-        "cards": [f"{tally.number}. {tally.text}" for tally in result.count.tallies],
+        "cards": [f"{tally.number}. {tally.card.add_verdict(tally.text)}" for tally in result.count.tallies],
     }
     return _render("ballots.typ", content, url)
 

@@ -153,16 +153,16 @@ def _build_project(sheet: ProjectSheet) -> Iterator[Item]:
     # Leave out the table's question, which already appears at the top of the table's section.
     lineage = [line for line in sheet.lineage if table is None or [card.pk for card in line] != [table.topic_id]]
     if lineage:
-        origins = [f"{line[0].step.title} → {' / '.join(card.text for card in line)}" for line in lineage]
+        origins = [f"{line[0].step.title} → {' / '.join(card.full_text for card in line)}" for line in lineage]
         rows.append([[_("Origin of the project")], origins])
-    yield Part(sheet.card.text, depth=2)
+    yield Part(sheet.card.full_text, depth=2)
     yield _build_table(rows=rows, wide=[1])
 
 
 def _build_plan_changes(result: Result) -> Iterator[Item]:
     rows = [
         [
-            [change.card.text],
+            [change.card.full_text],
             [change.section_title],
             list(filter(None, [change.status, change.answer])),
         ]
@@ -182,7 +182,7 @@ def _build_table_heading(result: TableResult) -> Iterator[Item]:
         _("Led by %(name)s") % {"name": table.host} if table.host else "",
         _("Rapporteur: %(name)s") % {"name": table.rapporteur} if table.rapporteur else "",
     ]
-    yield Part(" – ".join(filter(None, [table.name, topic])))
+    yield Part(f"{table.name} – {result.topic.card.full_text}" if result.topic else table.name)
     yield Paragraph(" · ".join(filter(None, facts)))
     if table.topic and not table.topic.is_aside and table.topic.text != topic:
         yield Paragraph(_("Initial question: %(text)s") % {"text": table.topic.text})
@@ -231,7 +231,7 @@ def _build_item(result: StepResult, entry: Entry, skipped: set[int]) -> list[str
         return []  # the card is already listed under its own step or under a vote
     details = [*map(_format_card, entry.members), *map(_format_quote, entry.quotes)]
     if result.step.type == StepType.REWRITE and result.step.table is None:
-        details += [f"← {origin.text}" for line in result.board.list_lineage(card)[-2:-1] for origin in line]
+        details += [f"← {origin.full_text}" for line in result.board.list_lineage(card)[-2:-1] for origin in line]
     return [_format_card(card), *details] if details or card.pk not in skipped else []
 
 
@@ -244,7 +244,7 @@ def _list_tally_lines(tally: tallies.Tally) -> list[str]:
 
 
 def _format_card(card: Card, voted_text: str = "") -> str:
-    text = (voted_text or card.text) + (f" ({card.byline})" if card.byline else "")
+    text = card.add_verdict(voted_text or card.text) + (f" ({card.byline})" if card.byline else "")
     return _("Key point: %(text)s") % {"text": text} if card.is_highlighted else text
 
 
@@ -296,7 +296,7 @@ def _build_plane_table(result: StepResult) -> Table:
     axes = result.step.settings
     rows = [
         [
-            [f"{one.number}. {one.text}", *one.notes],
+            [f"{one.number}. {one.card.add_verdict(one.text)}", *one.notes],
             *([[formatting.format_number(value)] for value in one.median] if one.median else [["–"], ["–"]]),
             [str(len(one.places))],
         ]

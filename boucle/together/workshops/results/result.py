@@ -213,7 +213,7 @@ class StepResult:
             ]
         step = self.grids[0].step if self.grids else self.step
         lanes = list(enumerate(step.lanes if step.is_writing and step.lanes else [""]))
-        subjects = {card.pk: card.text for card in self.subjects} if step.type == StepType.GRID else {}
+        subjects = {card.pk: card.full_text for card in self.subjects} if step.type == StepType.GRID else {}
         cells: dict[tuple[int, int], list[Entry]] = defaultdict(list)
         for entry in self.entries:
             card = entry.card

@@ -186,12 +186,13 @@ class Board:
         return [one for member in self._by_group[card.pk] for one in [member, *self.list_descendants(member)]]
 
     def list_key_cards(self, table: Table) -> list[Card]:
-        """Return what a table brings to the plenary: its highlighted cards, vote winners and projects."""
+        """Return what a table brings to the plenary: its highlighted cards, vote winners, projects and conditions."""
         cards: list[Card] = []
         for step in self.list_steps(table.pk):
             if step.type == StepType.PROJECT or (step.type == StepType.DOTS and step.closed_at):
                 cards += self.list_outputs(step)
-            cards += [card for card in self.list_created(step) if card.is_highlighted]
+            is_whole = step.settings.get("goes_to_plenary")
+            cards += [card for card in self.list_created(step) if is_whole or card.is_highlighted]
         projects = [card for card in cards if card.step.type == StepType.PROJECT]
         replaced = {origin for card in projects for origin in self.origins[card.pk]}
         return [card for card in dict.fromkeys(cards) if card.pk not in replaced]

@@ -143,11 +143,11 @@ def publish_error(*, lesson: Lesson, user: User, words: str, is_error: bool = Tr
 
 @transaction.atomic
 def link_source(*, lesson: Lesson, user: User, source: Contribution) -> Link:
-    """Record that a lesson was learnt from a testimony, a lesson, a workshop or a consultation. Raise for a cycle."""
+    """Record that a lesson was learnt from a testimony, lesson, article, workshop or consultation. Refuse a cycle."""
     locked = stages.lock_lesson(lesson, user)
     if source.kind in ("workshop", "consultation"):
         rules.check_manage(source.territory_id, user)  # the lesson will show on that territory's panel page
-    elif source.kind not in ("testimony", "lesson"):
+    elif source.kind not in ("testimony", "lesson", "sheet"):
         raise NotAllowedError(_("The source must be a testimony or another lesson."))
     stages.check_no_cycle(locked.contribution, source)
     by = lifecycle_rules.Principal(user=user)

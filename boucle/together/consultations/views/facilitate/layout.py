@@ -10,7 +10,7 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
@@ -51,6 +51,7 @@ TABS: tuple[tuple[str, Any, frozenset[Method]], ...] = (
     ("groups", gettext_lazy("Groups"), frozenset({Method.OPINIONS})),
     ("paper", gettext_lazy("Paper ballots"), frozenset(Method) - {Method.CONSENT}),
     ("decision", gettext_lazy("Decision"), frozenset(Method)),
+    ("notes", pgettext_lazy("consultation", "Report"), frozenset(Method)),
     ("works", gettext_lazy("Delivery of projects"), frozenset({Method.BUDGET})),
 )
 
@@ -59,14 +60,14 @@ DELPHI_STEPS: tuple[tuple[Any, tuple[str, ...]], ...] = (
     (gettext_lazy("1. Prepare"), ("items", "rule", "panel")),
     (gettext_lazy("2. Consult"), ("rounds", "paper")),
     (gettext_lazy("3. Analyse"), ("coding", "reasons", "synthesis")),
-    (gettext_lazy("4. Decide"), ("decision",)),
+    (gettext_lazy("4. Decide"), ("decision", "notes")),
 )
 BUDGET_STEPS: tuple[tuple[Any, tuple[str, ...]], ...] = (
     (gettext_lazy("Progress"), ("facilitate",)),
     (gettext_lazy("1. Ideas"), ("assessments",)),
     (gettext_lazy("2. Projects"), ("items", "rule", "panel")),
     (gettext_lazy("3. Vote"), ("rounds", "paper")),
-    (gettext_lazy("4. Delivery"), ("works", "decision")),
+    (gettext_lazy("4. Delivery"), ("works", "decision", "notes")),
 )
 BUDGET_LABELS = {"items": gettext_lazy("Projects on the ballot"), "rounds": gettext_lazy("Voting period")}
 CODER_ROUTES = frozenset({"coding", "reasons"})  # open to coders who are not facilitators

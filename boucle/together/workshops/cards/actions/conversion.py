@@ -55,7 +55,7 @@ def convert_card(*, card: Card, user: User, target: str) -> Contribution:
         raise NotAllowedError(_("Choose the type of listing to create."))
     locked = lock_card(card)
     chosen = TARGETS[target]
-    existing = locked.became.filter(kind=chosen.kind).first()
+    existing = locked.became.filter(kind=chosen.kind, source_key="").first()  # a sheet of the kit has a key
     if existing is not None:
         return existing
     workshop = locked.step.workshop.contribution
@@ -64,7 +64,7 @@ def convert_card(*, card: Card, user: User, target: str) -> Contribution:
     proposed = lifecycle_actions.propose(
         kind=chosen.kind,
         territory=workshop.territory,
-        content={"title": title, "text": locked.text, **chosen.content(locked.text)},
+        content={"title": title, "text": locked.full_text, **chosen.content(locked.full_text)},
         by=principal,
         origin=Origin.STAFF,
         source=workshop.title,

@@ -20,7 +20,7 @@ from boucle.together.workshops.steps.board import load_board
 
 Row = TypeVar("Row", bound=models.Model)
 STEP_FIELDS = ("number", "position", "type", "title", "instruction", "help", "minutes", "lanes", "other_sources")
-CARD_FIELDS = ("text", "lane", "sheet", "consultation_id")
+CARD_FIELDS = ("text", "lane", "sheet", "consultation_id", "delphi")
 PHOTO_FIELDS = ("key", "image", "description", "width", "height")
 
 

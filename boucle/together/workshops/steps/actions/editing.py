@@ -10,6 +10,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.workshops.enums import TYPES_WITH_OWN_CARDS, StepType
+from boucle.together.workshops.formats import power_cut
 from boucle.together.workshops.formats.presets import ALL_FORMATS, TOPIC, FormatStep
 from boucle.together.workshops.formats.step_kinds import ALL_STEP_KINDS, STEP_KINDS
 from boucle.together.workshops.models import AXES, Card, Mark, Participant, Step, Table, Workshop
@@ -27,6 +28,9 @@ def create_format_steps(workshop: Workshop, format_code: str, table: Table | Non
     for preset in ALL_FORMATS[format_code].steps:
         sources = [table.breakout if table and index == TOPIC else created[index - 1] for index in preset.takes]
         created.append(_create_step(workshop, table, preset, sources))
+    for step in created:
+        if step.settings.get("is_case"):  # last, so that the models are the cards 1 to 4
+            write_case(step)
     return created
 
 
@@ -60,7 +64,7 @@ def add_step(*, workshop: Workshop, user: User, kind: str, table: Table | None =
     steps = locked.steps.filter(table=table).exclude(type__in=[StepType.TALK, StepType.ROLES])
     if step_type in (StepType.PLANE, StepType.GRID):
         steps = steps.exclude(type=StepType.GRID)  # compare the models, not another grid's comments
-    if kind in ("plane", "models") and locked.steps.filter(type=StepType.MODELS).exists():
+    if kind in ("plane", "models", "judge") and locked.steps.filter(type=StepType.MODELS).exists():
         steps = steps.filter(type=StepType.MODELS)
     if step_type == StepType.CONSENT and (sheets := steps.filter(type=StepType.PROJECT).last()):
         steps = steps.exclude(
@@ -98,6 +102,18 @@ def _create_step(workshop: Workshop, table: Table | None, preset: FormatStep, so
     for number, (name, format_code) in enumerate(preset.tables, 1):
         create_table(step, str(name) or format_table_name(number), format_code, str(preset.question))
     return step
+
+
+def write_case(step: Step) -> None:
+    """Write the town's power cut on the step's sheet, unless somebody has edited what was last written."""
+    title, sheet = power_cut.build_case(step.workshop.contribution.territory)
+    if "written" not in step.progress and not step.cards.exists():
+        create_prepared_card(step, title, sheet)
+    for card in step.cards.all():
+        if [card.text, *card.sheet] == step.progress.get("written"):
+            Card.objects.filter(pk=card.pk).update(text=title, sheet=sheet)
+    step.progress["written"] = [title, *sheet]
+    step.save(update_fields=["progress"])
 
 
 def format_table_name(number: int) -> str:

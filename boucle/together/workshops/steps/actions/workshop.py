@@ -133,6 +133,8 @@ def _open_workshop(workshop: Workshop) -> None:
             contribution=workshop.contribution, by=lifecycle_rules.SYSTEM
         )  # the caller checked permissions
         workshop.contribution.refresh_from_db()
+    for step in workshop.steps.filter(settings__has_key="is_case"):  # the test may have been run since
+        editing.write_case(step)
     workshop.stage = Stage.OPEN
     workshop.opened_at = clock.now()
     workshop.save(update_fields=["stage", "opened_at"])
