@@ -12,7 +12,7 @@ from boucle.foundation.territories.addresses.reader import read_address
 
 def record_call(room, user, *, text, place="", name="", phone="", is_urgent=False, case=None, **options):
     """Return its message. With `case="new"`, the caller says that the call is about them."""
-    town = room.situation.territory
+    town = options.pop("territory", room.situation.territory)
     is_own = case == "new"
     answers = Answers(
         key=options.pop("key", None) or uuid4(),

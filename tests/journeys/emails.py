@@ -201,6 +201,7 @@ def queue_fiche_emails(town: Territory, by: rules.Principal) -> None:
 def queue_visitor_emails(town: Territory, user: User) -> None:
     reachable = Contact.objects.filter(purpose=Purpose.AUTHOR).exclude(email="")
     rows = Contribution.objects.filter(kind="initiative", state=State.PUBLISHED, contacts__in=reachable).order_by("-pk")
+    rows = rows.filter(territory=town)
     row, claimed = rows[:2]  # whoever claims a fiche replaces its author and gets their emails
     visitors.relay_message(
         contribution=row, text="Peut-on venir à vélo ?", email="lea@boucle.example", form_key=uuid.uuid4()

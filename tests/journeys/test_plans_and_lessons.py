@@ -3,11 +3,12 @@
 from datetime import timedelta
 
 import pytest
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.after.lessons.models import Lesson
-from boucle.before.plans.models import Measure, Plan
+from boucle.before.plans.models import Activation, Measure, Plan
 from boucle.before.plans.printing import content as printing_content
 from boucle.before.plans.printing import packs
 from boucle.foundation.core import clock
@@ -117,6 +118,7 @@ def test_a_testimony_resurfaces_at_the_next_activation(place: Territory, plan: P
     keeper.go(pgettext("scenario", "Activate"))
     assert "Une heure d’eau" in keeper.text
     keeper.press(_("Activate and call out the crisis team"), nature="real")
+    keeper.open(reverse("plans:board", args=[Activation.objects.latest("pk").pk]))
     assert "Fait : 0 sur 1." in keeper.text and "Une heure d’eau" in keeper.text
     assert "Amener le groupe, tout de suite" in works.open_letter(WORKS)
     works.press(_("I am already there"))

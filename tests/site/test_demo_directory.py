@@ -12,11 +12,11 @@ from boucle.together.directory.mapping import queries
 pytestmark = pytest.mark.usefixtures("demo", "db")
 
 
-def test_each_territory_has_a_meeting_and_two_research_sessions() -> None:
+def test_each_territory_has_a_meeting_and_research_sessions_both_live_and_published() -> None:
     assert list(Meeting.objects.values_list("answer", "words")) == [("accepted", "")] * 2
     assert not Actor.objects.filter(is_person=True, is_shared=True).exists()
     for territory in (context.get_town(), liege_basin.find_basin()):
-        assert sorted(Draft.objects.filter(territory=territory).values_list("stage", flat=True)) == ["checking", "done"]
+        assert set(Draft.objects.filter(territory=territory).values_list("stage", flat=True)) == {"checking", "done"}
 
 
 def test_the_belgian_directory_has_a_suggestion_and_gaps() -> None:

@@ -59,12 +59,13 @@ def test_each_stop_of_the_tour_is_one_click_away_and_leads_back(visitor: Client,
     [action] = button.node.xpath("ancestor::form/@action")
     data = {"csrfmiddlewaretoken": visitor.cookies["csrftoken"].value, button["name"]: button["value"]}
     hint = read_page(visitor.post(action, data, follow=True)).get("region", "Visite guidée")
-    assert hint.text.startswith(f"{number}/7") and hint.get("link")["href"] == "/"
+    assert hint.text.startswith(f"{number}/{len(tour.STOPS)}") and hint.get("link")["href"] == "/"
 
 
 def test_next_and_previous_walk_the_tour_in_the_role_of_each_stop(visitor: Client) -> None:
     page = visitor.get(tour.find_stop_url("1", roles.find_flood()))
-    for label, numbers in (("Suivant", "234567"), ("Précédent", "654321")):
+    stops = list(tour.STOPS)
+    for label, numbers in (("Suivant", stops[1:]), ("Précédent", stops[-2::-1])):
         for number in numbers:
             assert read_page(page).get("region", "Visite guidée").get("button", label)
             page = submit(visitor, page, label, headers={"origin": "http://testserver"}, follow=True)  # no CSRF token

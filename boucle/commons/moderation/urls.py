@@ -15,6 +15,7 @@ from boucle.commons.moderation.views import (
     situation_public,
     still_true,
     succession,
+    unconfirmed,
 )
 
 app_name = "moderation"
@@ -42,6 +43,7 @@ coordination: list[URLPattern] = [
 
 queue_patterns: list[URLPattern] = [
     path("moderation/pending/", queue.queue_list, name="pending"),
+    path("moderation/to-confirm/", unconfirmed.list_to_confirm, name="to_confirm"),
     path("moderation/bulk/", bulk.bulk_decide, name="bulk"),
     path("moderation/<str:reference>/", item.item_detail, name="item"),
     path("moderation/<str:reference>/contacts/", item.item_contacts, name="contacts"),

@@ -5,6 +5,7 @@ from io import BytesIO
 
 import pytest
 from django.test import Client
+from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from boucle.after.library import jobs
@@ -19,6 +20,7 @@ from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.personal_data.engine import MASK
 from tests import scenes
 from tests.factories import accounts, actors, library, search
+from tests.journeys.links_helpers import sign_in
 from tests.roles import read_main
 from tests.together.directory.meeting_pages_helpers import path_in_mail, stamped
 
@@ -134,6 +136,8 @@ def test_an_imported_speaker_is_found_by_name_and_linked_while_their_profile_is_
     [
         ("Travail sociologique de Awa Diallo", f"Travail sociologique d’{SOMEBODY}"),
         ("Awa Diallo parle. Mme Awa Diallo conclut.", "Une personne présente parle. Une personne présente conclut."),
+        ("Lancé par Awa Beaulier et Marie-Awa Roche", "Lancé par Awa Beaulier et Marie-Awa Roche"),
+        ("Selon Awa Dialo, et Diallo Conseil", f"Selon {SOMEBODY} Dialo, et {SOMEBODY} Conseil"),
         ("Lorsque **Diallo** aide Diallo (cf. Diallo)", f"Lorsqu’**{SOMEBODY}** aide {SOMEBODY} (cf. {SOMEBODY})"),
     ],
 )
@@ -183,3 +187,18 @@ def test_a_reader_without_a_profile_takes_up_fieldwork_through_the_coordinator(c
     assert "author@" not in reader.once["text"]
     [page] = PdfReader(BytesIO(Client().get(reader.once["text"].split()[-1]).content)).pages
     assert "Les relevés" in page.extract_text()
+
+
+@pytest.mark.slow
+def test_notes_taken_without_a_network_are_sent_when_it_is_back(page, live_server, draft):
+    sign_in(page, live_server, draft.user)
+    page.goto(f"/library/sessions/{draft.key}/")
+    page.context.set_offline(True)
+    for note in ("Suivre deux Ehpad.", "Relire 2003."):
+        page.get_by_label("Note", exact=True).fill(note)
+        page.get_by_role("button", name="Ajouter la note").click()
+        expect(page.locator("[data-queued]")).to_contain_text(note)
+    page.context.set_offline(False)
+    expect(page.get_by_role("link", name="Relire 2003.")).to_be_visible()
+    draft.refresh_from_db()
+    assert [each["note"] for each in draft.found["sessions"][0]["pieces"][3:]] == ["Suivre deux Ehpad.", "Relire 2003."]

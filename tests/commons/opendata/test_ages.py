@@ -17,6 +17,7 @@ from tests.factories import accounts, initiatives
         ("6-11 ans", [6]),
         ("6 à 12 ans", [6]),
         ("De 3 mois à 4 ans", [0, 3]),
+        ("de 10 semaines à 4 ans", [0, 3]),
         ("entre 4 et 14 ans", [3, 6, 12]),
         ("3/10 ans", [3, 6]),
         ("6–17", [6, 12]),

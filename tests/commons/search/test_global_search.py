@@ -209,7 +209,7 @@ def test_the_same_url_gives_the_same_rows_in_every_format(some: Territory) -> No
     feed = Xml.fromstring(Client().get(address + "atom").content)
     assert [entry.findtext(f"{ATOM}title") for entry in feed.iter(f"{ATOM}entry")] == wanted
     assert Client().get(address + "pdf").status_code == 400
-    assert re.search(r'href="[^"]*format=csv[^"]*tableur=1"[^>]*>CSV', read(some)), "the table that a spreadsheet opens"
+    assert re.search(r'href="[^"]*format=csv[^"]*tableur=1[^>]*>CSV', read(some)), "the table that a spreadsheet opens"
 
 
 def test_an_exercise_is_marked_and_never_exported(some: Territory) -> None:

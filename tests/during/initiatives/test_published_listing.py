@@ -55,14 +55,13 @@ def test_a_village_is_not_taken_for_its_foreign_namesake(listing):
 def test_a_referent_gets_two_weeks_to_confirm_it_when_its_author_has_no_email(listing, client):
     referent = accounts.referent(listing.territory, listing.theme)
     listing.contacts.all().delete()
-    item = reverse("moderation:item", args=[listing.reference])
     late = clock.now() + (listing.review_on - clock.today()) + timedelta(days=20)
     for days, archived in ((0, 0), (13, 0), (15, 1)):
         with clock.freeze(late + timedelta(days=days)):
             review.send_review_requests()
             assert review.archive_unconfirmed() == archived
     email = OutgoingEmail.objects.get(dedupe__startswith="recheck:")
-    assert email.user == referent and item in str(vars(email))
+    assert email.user == referent and listing.title in str(vars(email))
 
 
 def test_its_page_for_referents_keeps_the_way_to_decide_on_screen(listing, client):

@@ -23,12 +23,14 @@ from boucle.foundation.lifecycle import actions, registry, rules
 from boucle.foundation.lifecycle.enums import Reason, State
 from boucle.foundation.lifecycle.models import Contribution, Revision
 from boucle.foundation.messages import jobs
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from tests.commons.opendata.import_helpers import read, read_to_publish, run_import
 from tests.factories import accounts, contributions, initiatives, mutual_aid, search, situations
 from tests.html_forms import submit
+from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
 AUTUMN = timedelta(days=230)
@@ -230,3 +232,34 @@ def test_the_report_of_a_lockdown_gives_listings_delays_errands_and_visits(sprin
     ]
     assert parts["Coups de main entre voisins"].blocks[0].rows[0][1] == "0 sur 1"
     assert "Urgences" not in parts
+
+
+def test_unconfirmed_listings_are_shown_to_staff_then_announced_then_counted(spring):
+    referent = accounts.referent(spring.group, Contribution.objects.get(title="Épicerie 0").theme)
+    autumn = start(spring.group, spring.user)
+    succession.take_over(situation=autumn, source=spring.crisis, by=spring.user)
+    assert OutgoingEmail.objects.filter(user=referent, dedupe__startswith="recheck").count() == 1  # for three communes
+    page = reverse("moderation:to_confirm")
+    dashboard = reverse("moderation:dashboard", args=[spring.group.slug])
+    for url in (reverse("moderation:queue"), reverse("moderation:pending"), dashboard):
+        assert "8 fiches seront archivées" in spring.client.get(url).text
+    assert submit(spring.client, page, page).status_code == 302
+    now = clock.now()
+    told = []
+    for days in (6, 7, 8, 15):
+        with clock.freeze(now + timedelta(days=days)):
+            review.send_review_requests()
+            review.archive_unconfirmed()
+        emails = OutgoingEmail.objects.filter(user=spring.user, created_at__gt=now + timedelta(days=1))
+        told.append(emails.filter(template="ready").count())
+    assert (told, count_online(autumn)) == ([0, 1, 1, 2], 1)
+    assert autumn.room.entries.filter(text__contains="personne ne les a confirmées").exists()
+    with clock.freeze(now + timedelta(days=16)):
+        assert read_facts(autumn)["Archived because nobody confirmed them"] == 7
+
+
+def test_a_listing_names_the_territory_that_reviewed_it(spring):
+    bron = Territory.objects.get(name="Bron")
+    listing = initiatives.publish(initiatives.proposed(bron), bron, spring.user)
+    page = read_main(Client().get(f"/f/{listing.reference}/")).text
+    assert re.findall("Relue par ?(.{32})", page) == ["Coordination (Métropole de Lyon)"]

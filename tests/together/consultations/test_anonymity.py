@@ -194,7 +194,7 @@ def test_a_reminder_reveals_no_count(two_rounds: tuple[Consultation, list[panel_
             .content.decode()
         )
     assert "Reminders are queued for those who have not answered. Nobody sees who they are." in page
-    assert "Fewer than 5 people have not answered yet, or nobody." in page
+    assert "Fewer than 5 answers are missing." in page
     assert "reminded on" not in page
 
 

@@ -91,3 +91,21 @@ def test_the_report_lists_the_open_questions_and_prints_only_answered_rows():
     assert "<dd></dd>" not in page and "compléter" not in page
     assert document.parts[0].blocks[-1].rows[0][0] == question.text
     assert all(said for _topic, said in document.parts[-1].blocks[-1].rows)
+
+
+@pytest.mark.parametrize("is_rated_twice", [True, False])
+def test_feedback_is_promised_and_reported_only_for_a_proposal_that_is_rated_again(is_rated_twice):
+    row = consultations.consultation(access="panel")
+    people = consultations.invited(row, 6)
+    rated, question = consultations.item(row), consultations.item(row, ItemType.OPEN)
+    for item, value in ((rated, 8) if is_rated_twice else (question, "Des lampes"), (rated, 8)):
+        round_ = consultations.open_round(row, [item])
+        for each in people:
+            participant = answers.get_or_create_participant(code=each.code)
+            answers.save_answer(participant=participant, item=item, value=value)
+            answers.submit_ballot(participant=participant, code=each.code)
+        consultations.close_round(round_)
+    promised = {each.context["shows_group"] for each in OutgoingEmail.objects.filter(context__round=2)}
+    text = str(builders.build_method_report(consultations.close(row)))
+    assert promised == {is_rated_twice}
+    assert ("la médiane et les quartiles" in text, "Non connu" not in text) == (is_rated_twice, is_rated_twice)

@@ -171,7 +171,7 @@ def test_the_liege_process_compares_four_models_at_one_of_three_tables(
         workshops.written(table.steps.get(type="grid"), *["Une grille pleine tourne ses pages"] * 7)
         wall.get_by_role("button", name="Page précédente").click()
         expect(last_row).to_be_in_viewport()
-        plane = table.steps.get(type="plane")
+        plane = table.steps.filter(type="plane").first()
         running.go_to_table_step(step=plane, user=user)
         phone.get_by_label("linéaire circulaire").last.fill("92")
         expect(wall.locator("header")).to_contain_text("1 personne a répondu")

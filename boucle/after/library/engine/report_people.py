@@ -25,6 +25,8 @@ HONORIFICS = rf"(?:(?=[A-Z]){honorifics.build_pattern(honorifics.ALL)}\.?|[A-ZÀ
 LETTERS = re.compile(r"[^\W\d_]+")
 PARTICLES = "de|du|des|la|le|van|von|der|den"
 MIN_MISSPELT_LENGTH = 6
+MAX_TYPOS = 2
+SURNAME_PATTERN = re.compile(r"[ -]([A-ZÀ-ÖØ-Þ][^\W\d_]{2,})")
 SLOT = "\x00"  # where a name was; cleaned text never has this character
 WHOLE_NAME_PATTERN = re.compile(rf"(?:(?<!\w){HONORIFICS}\s+(?i:(?:{PARTICLES}) )?)?{SLOT}(?:[ -]{SLOT})*")
 ELISION_PATTERN = re.compile(rf"\b(d|qu|lorsqu|puisqu|quoiqu)e +(?=[*_]*{SLOT})", re.IGNORECASE)
@@ -46,7 +48,8 @@ def mask_names(text: str, names: Iterable[str], replacement: str, *, kept: Itera
     """Replace each of `names` in a text with `replacement`.
 
     Full names match in any case. So does each part of one, if it has its capital, with or without accents.
-    `kept` are the full names of people who agreed to be named, and who may share a part with the others.
+    `kept` are the full names of people who agreed to be named, and who may share a part with the others. A first name
+    before somebody else's surname stays too: `find_traces` then points it out.
     """
     masked = sorted(filter(None, names), key=len, reverse=True)
     if not masked:
@@ -59,7 +62,7 @@ def mask_names(text: str, names: Iterable[str], replacement: str, *, kept: Itera
     def mask(found: re.Match[str]) -> str:
         is_name = found[0][0].isupper() and fold(found[0]) in parts
         is_spared = any(start <= found.start() < end for start, end in spared)
-        if not is_name or is_spared:
+        if not is_name or is_spared or _is_namesake(found, masked):
             return found[0]
         is_common_word = fold(found[0]) in common_words and _starts_sentence(found)  # "Petit à petit"
         return found[0] if is_common_word else SLOT
@@ -73,6 +76,20 @@ def find_traces(text: str, names: Iterable[str]) -> list[str]:
     long_parts = [each for each in parts if len(each) >= MIN_MISSPELT_LENGTH]
     words = dict.fromkeys(LETTERS.findall(text))
     return [it for it in words if fold(it) in parts or any(OSA.distance(fold(it), each) == 1 for each in long_parts)]
+
+
+def _is_namesake(found: re.Match[str], names: list[str]) -> bool:
+    """Return whether a word is only a first name among `names`, and is followed by a surname that is none of theirs."""
+    words = [LETTERS.findall(re.sub(rf"^{HONORIFICS} +", "", name)) for name in names]
+    first_names = {fold(each[0]) for each in words if each[1:] and not each[0].isupper()}
+    surnames = {fold(word) for each in words for word in each[1:] or each}
+    following = SURNAME_PATTERN.match(found.string, found.end())
+    is_first_name = fold(found[0]) in first_names - surnames
+    return is_first_name and following is not None and not _resembles(following[1], first_names | surnames)
+
+
+def _resembles(word: str, parts: set[str]) -> bool:
+    return any(OSA.distance(fold(word), each) <= MAX_TYPOS for each in parts)
 
 
 def _starts_sentence(found: re.Match[str]) -> bool:

@@ -1,9 +1,10 @@
 """Ask authors to confirm that their published fiches are still true, and archive the fiches left unconfirmed."""
 
+from collections import Counter, defaultdict
 from datetime import date, timedelta
+from functools import cache
 from uuid import UUID
 
-from django.conf import settings
 from django.core import signing
 from django.db import transaction
 from django.db.models import Q, QuerySet
@@ -11,35 +12,25 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from boucle.commons.moderation.queries.unconfirmed import GRACE_PERIOD, compute_archiving_day, select_due
 from boucle.foundation.accounts import queries as accounts_queries
-from boucle.foundation.core import clock
-from boucle.foundation.core.languages import use_language
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, formatting
+from boucle.foundation.core.languages import site_language, use_language
 from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.lifecycle import registry, rules
-from boucle.foundation.lifecycle.enums import Origin, Reason, State, Verb
-from boucle.foundation.lifecycle.models import MANAGED_PREFIX, Contribution
+from boucle.foundation.lifecycle import rules
+from boucle.foundation.lifecycle.enums import Reason, State, Verb
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.situations.events import action_recorded
+from boucle.foundation.situations.models import Situation
 
 MAX_NOTICE_DAYS = 7
-GRACE_PERIOD = timedelta(days=14)
+LAST_CALL = timedelta(days=7)  # before archiving, when a crisis's coordinators are told
 LINK_MAX_AGE = timedelta(days=120)  # lasts beyond the archiving date, so that the link can also restore the fiche
 SALT = "boucle.still-true"
 BATCH_SIZE = 500
 MAX_ASKED = 5000  # fiches read in one run, to find those of BATCH_SIZE authors
-
-
-def _select_due(until: date) -> QuerySet[Contribution]:
-    """Select the published fiches that are due for review by `until`.
-
-    A fiche is skipped if its situation is closed, if it is generated from another record, or if its kind is never
-    archived when overdue.
-    """
-    is_open = Q(situation__isnull=True) | Q(situation__closed_at__isnull=True)
-    kinds = [kind.code for kind in registry.KINDS.values() if kind.archives_when_overdue]
-    contributions = Contribution.objects.filter(is_open, state=State.PUBLISHED, review_on__lte=until, kind__in=kinds)
-    contributions = contributions.exclude(origin=Origin.STAFF, source_key__startswith=MANAGED_PREFIX)
-    return contributions.select_related("territory", "situation", "author").order_by("review_on", "id")
 
 
 def send_review_requests() -> int:
@@ -51,10 +42,10 @@ def send_review_requests() -> int:
     is_due = Q(review_on__lte=today)
     for left in range(1, MAX_NOTICE_DAYS + 1):
         is_due |= Q(review_on=today + timedelta(days=left), verified_at__date__lte=today - timedelta(days=left))
-    contributions = _select_due(today + timedelta(days=MAX_NOTICE_DAYS))
+    contributions = select_due(today + timedelta(days=MAX_NOTICE_DAYS))
     count = _ask_authors(contributions.filter(is_due, review_on__gte=today - GRACE_PERIOD))
-    for batch in _select_orphans().order_by().values_list("territory", "theme", "review_on").distinct():
-        _ask_referents(*batch)
+    _ask_referents()
+    _warn_coordinators()
     return count
 
 
@@ -74,29 +65,57 @@ def _ask_authors(contributions: QuerySet[Contribution]) -> int:
 
 def _select_orphans() -> QuerySet[Contribution]:
     """Select the due fiches whose author cannot be asked, such as imported ones."""
-    due = _select_due(clock.today())
+    due = select_due(clock.today())
     return due.exclude(pk__in=due.filter(messages_actions.match_emailable_author()).values("pk"))
 
 
-def _ask_referents(territory_id: int, theme_id: int | None, review_on: date | None) -> OutgoingEmail | None:
-    """Send one email for a theme's fiches of one day, and return the first that was ever sent."""
-    key = f"recheck:{territory_id}:{theme_id}:{review_on}"
-    if sent := OutgoingEmail.objects.filter(dedupe__startswith=key).order_by("created_at").first():
-        return sent
+def _list_referents(territory_id: int, theme_id: int | None) -> list[User]:
     chain = accounts_queries.list_escalation_chain(territory_id, theme_id)
-    rows = _select_orphans().filter(territory=territory_id, theme=theme_id, review_on=review_on)
-    if not chain or not rows.exists():
-        return None
-    subject = _("Listings to confirm within two weeks: %(count)d") % {"count": rows.count()}
-    origin = settings.ORIGIN.rstrip("/")
-    links = [f"{each.title}\n{origin}{reverse('moderation:item', args=[each.reference])}" for each in rows[:BATCH_SIZE]]
-    notified = messages_actions.notify(
-        to=accounts_queries.list_assignees(chain[0].territory_id, chain[0].theme_id),
-        key=key,
-        text="\n\n".join([_("Their authors cannot be asked. Those that nobody confirms will be archived."), *links]),
-        email=messages_actions.Email(subject),
+    return list(accounts_queries.list_assignees(chain[0].territory_id, chain[0].theme_id)) if chain else []
+
+
+@transaction.atomic
+def _ask_referents() -> None:
+    """Send each referent one email, for all their fiches whose author cannot be asked."""
+    list_referents = cache(_list_referents)
+    asked: dict[User, list[Contribution]] = defaultdict(list)
+    for each in _select_orphans().filter(review_asked_at=None)[:MAX_ASKED]:
+        for user in list_referents(each.territory_id, each.theme_id):
+            asked[user].append(each)
+    for user, own in asked.items():
+        advice = _("Their authors cannot be asked. Those that nobody confirms will be archived.")
+        messages_actions.notify(
+            to=[user],
+            key=f"recheck:{own[0].pk}:{clock.today()}",
+            text="\n\n".join([advice, "\n".join(each.title for each in own[:BATCH_SIZE]), ""]),
+            path=reverse("moderation:to_confirm"),
+            email=messages_actions.Email(_("Listings to confirm within two weeks: %(count)d") % {"count": len(own)}),
+        )
+        Contribution.objects.filter(pk__in=[each.pk for each in own]).update(review_asked_at=clock.now())
+
+
+@site_language()
+def _warn_coordinators() -> None:
+    """A crisis must not lose its directory because authors and referents stayed silent."""
+    soon = clock.today() + LAST_CALL
+    waiting = select_due(soon - GRACE_PERIOD).exclude(situation=None)[:MAX_ASKED]
+    batches = Counter((each.situation, compute_archiving_day(each)) for each in waiting)
+    for (situation, day), count in batches.items():
+        if situation and day <= soon:
+            values = {"name": situation.name, "count": count, "day": formatting.format_date(day)}
+            text = _("“%(name)s”: listings to be archived from %(day)s unless somebody confirms them: %(count)d")
+            _tell_coordinators(situation, f"last-call:{day}", text % values, reverse("moderation:to_confirm"))
+
+
+def _tell_coordinators(situation: Situation, key: str, text: str, path: str) -> None:
+    messages_actions.notify(
+        to=accounts_queries.list_nearest_coordinators(situation.territory_id),
+        key=f"{key}:{situation.pk}",
+        text=text,
+        path=path,
+        situation=situation,
+        email=messages_actions.Email(text),
     )
-    return next(iter(notified.emails), None)
 
 
 def compute_request_date(contribution: Contribution) -> date:
@@ -111,26 +130,35 @@ def archive_unconfirmed() -> int:
 
     The author, or else the theme's referents, always get two weeks' notice, even if the server was down.
     """
-    overdue = _select_due(clock.today() - GRACE_PERIOD)
+    overdue = select_due(clock.today() - GRACE_PERIOD)
     _ask_authors(overdue)
+    _ask_referents()
     unconfirmed = [contribution for contribution in overdue[:BATCH_SIZE] if _has_notice_elapsed(contribution)]
     for contribution in unconfirmed:
         with use_language(contribution.language):
             note = _("Archived automatically because it was not confirmed. One click restores it.")
         lifecycle_actions.archive(contribution=contribution, by=rules.SYSTEM, reason=Reason.OUTDATED, note=note)
+    _report_archived(unconfirmed)
     return len(unconfirmed)
+
+
+@site_language()
+def _report_archived(archived: list[Contribution]) -> None:
+    for situation, count in Counter(each.situation for each in archived).items():
+        if situation:
+            values = {"name": situation.name, "count": count}
+            text = _("“%(name)s”: listings archived because nobody confirmed them: %(count)d") % values
+            action_recorded.send(sender=None, situation=situation, text=text, user=None)
+            path = reverse("moderation:dashboard", args=[situation.territory.slug], query={"situation": situation.slug})
+            _tell_coordinators(situation, f"unconfirmed:{archived[0].pk}:{clock.today()}", text, path)
 
 
 def _has_notice_elapsed(contribution: Contribution) -> bool:
     """Return whether its author, or else its referents, were asked two weeks ago, or nobody can be asked."""
-    asked_at = contribution.review_asked_at
-    if asked_at is None and messages_actions.group_by_author([contribution]):
-        return False  # they are in the next batch
-    if asked_at is None and (
-        email := _ask_referents(contribution.territory_id, contribution.theme_id, contribution.review_on)
-    ):
-        asked_at = email.created_at
-    return asked_at is None or asked_at <= clock.now() - GRACE_PERIOD
+    if contribution.review_asked_at is not None:
+        return contribution.review_asked_at <= clock.now() - GRACE_PERIOD
+    has_author = messages_actions.group_by_author([contribution])
+    return not (has_author or _list_referents(contribution.territory_id, contribution.theme_id))  # or in the next batch
 
 
 def build_confirmation_path(contribution: Contribution) -> str:

@@ -10,9 +10,9 @@ from django.utils.translation import pgettext_lazy
 from boucle.commons.moderation.queries import dashboard, delays, stats
 from boucle.commons.moderation.queries.dashboard import DelayStats
 from boucle.commons.moderation.queries.stats import Scope, WaitingCounts
-from boucle.foundation.lifecycle.enums import State, Verb
+from boucle.foundation.lifecycle.enums import Reason, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
-from boucle.foundation.lifecycle.registry import Fact
+from boucle.foundation.lifecycle.registry import KINDS, Fact
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
@@ -32,6 +32,7 @@ class SituationCounts:
     proposed: int
     taken_over: int
     published: int
+    unconfirmed: int  # archived for want of a confirmation
     decisions: dict[str, int]
     delay: DelayStats
     waiting: WaitingCounts
@@ -60,12 +61,26 @@ def compute_situation_counts(situation: Situation) -> SituationCounts | None:
         proposed=submitted["all"] - submitted["taken_over"],
         taken_over=submitted["taken_over"],
         published=submitted["published"],
+        unconfirmed=_count_unconfirmed(scope, situation),
         decisions=_count_decisions_by_verb(scope, situation),
         delay=dashboard.compute_delay_since(scope, situation.activated_at),
         waiting=stats.count_waiting(scope),
         communes=communes,
         silent=communes - submitted["active"],
     )
+
+
+def _count_unconfirmed(scope: Scope, situation: Situation) -> int:
+    steps = Transition.objects.filter(
+        stats.match_scope(scope, "contribution__"),
+        stats.match_within_period(situation, "at"),
+        at__gte=situation.activated_at,
+        contribution__kind__in=[code for code, kind in KINDS.items() if kind.is_reusable],
+        verb=Verb.ARCHIVE,
+        role=Role.SYSTEM,
+        reason=Reason.OUTDATED,
+    )
+    return steps.values("contribution").distinct().count()
 
 
 def _count_decisions_by_verb(scope: Scope, situation: Situation) -> dict[str, int]:
@@ -99,6 +114,7 @@ def _list_decision_figures(counts: SituationCounts) -> list[tuple[object, float 
         (_("Listings submitted"), counts.proposed, ""),
         *([(_("Listings taken over from an earlier crisis"), counts.taken_over, "")] if counts.taken_over else []),
         (_("Listings published"), counts.published, ""),
+        *([(_("Archived because nobody confirmed them"), counts.unconfirmed, "")] if counts.unconfirmed else []),
         (_("Moderation decisions"), sum(by_verb.values()), ""),
         (_("Decisions: published"), by_verb.get(Verb.PUBLISH, 0), ""),
         (_("Decisions: refused with a reason, or merged"), refused, ""),
@@ -106,7 +122,7 @@ def _list_decision_figures(counts: SituationCounts) -> list[tuple[object, float 
         (_("From submission to first decision, median"), _to_hours(delay.median), HOURS_LABEL),
         (_("From submission to first decision, 9th decile"), _to_hours(delay.p90), HOURS_LABEL),
         (_("Still waiting for a decision"), waiting.waiting, ""),
-        (_("Overdue or unassigned"), waiting.late, ""),
+        (_("Still waiting, and overdue or unassigned"), waiting.late, ""),
     ]
 
 

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from boucle.commons.moderation import registry
 from boucle.commons.moderation.actions import dashboard_unblock
 from boucle.commons.moderation.queries import dashboard as moderation_dashboard
-from boucle.commons.moderation.queries import situation_people, succession
+from boucle.commons.moderation.queries import situation_people, succession, unconfirmed
 from boucle.commons.moderation.queries.stats import Scope
 from boucle.commons.moderation.views import dashboard_charts, dashboard_labels, dashboard_tables, situation_context
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -37,6 +37,7 @@ def dashboard(request: MemberRequest, slug: str) -> HttpResponse:
     context = {
         **situation_context.set_situation_context(request, situation),
         "board": board,
+        "to_confirm": unconfirmed.select_to_confirm(user).count(),
         "active": active,
         "legacies": succession.list_legacies(situation) if situation and situation.territory == territory else [],
         "due": [item for item in active if item.territory_id == territory.pk and item.end_review_on <= clock.today()],

@@ -7,10 +7,12 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.moderation.queries import changes
 from boucle.commons.moderation.views import workspace
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, rules
+from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
 
 
@@ -52,9 +54,11 @@ def _render_merge(
     status: int = 200,
 ) -> HttpResponse:
     last = {each.reference: queries.get_last_transition(each) for each in (contribution, similar)}
+    by = rules.Principal(user=current_user.get_member(request))
+    pairs = ((contribution, similar), (similar, contribution))
     context = {
         **workspace.set_subpage_context(request, contribution),
-        "choices": [(each, last[each.reference]) for each in (contribution, similar)],
+        "choices": [(kept, last[kept.reference], rules.can_move(gone, Verb.MERGE, by)) for kept, gone in pairs],
         "fields": changes.diff_contributions(contribution, similar),
         "error": error,
         "chosen": chosen,

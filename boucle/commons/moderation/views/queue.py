@@ -4,6 +4,7 @@ from django.http import HttpResponse
 from django.shortcuts import render
 
 from boucle.commons.moderation import rules
+from boucle.commons.moderation.queries import unconfirmed
 from boucle.commons.moderation.views import workspace
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -17,7 +18,11 @@ def staff_home(request: MemberRequest) -> HttpResponse:
         return workspace.render_workspace(request, None)
     workspace.set_page_context(request, request.user)
     scope = accounts_queries.list_scopes(request.user).first()
-    return render(request, "moderation/home.html", {"own_territory": scope.territory if scope else None})
+    context = {
+        "own_territory": scope.territory if scope else None,
+        "to_confirm": unconfirmed.select_to_confirm(request.user).count(),
+    }
+    return render(request, "moderation/home.html", context)
 
 
 @member_view("GET")

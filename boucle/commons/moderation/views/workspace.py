@@ -13,6 +13,7 @@ from boucle.commons.moderation.enums import Tab
 from boucle.commons.moderation.forms import DecisionForm
 from boucle.commons.moderation.queries import item as moderation_item
 from boucle.commons.moderation.queries import queue as moderation_queue
+from boucle.commons.moderation.queries import unconfirmed
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
@@ -77,6 +78,7 @@ def render_workspace(
     entries = moderation_queue.list_queue_entries(references, user)
     context = {
         "queue": queue,
+        "to_confirm": unconfirmed.select_to_confirm(user).count(),
         "tabs": [(each, queue.counts[each.value], url + build_tab_query(each)) for each in Tab],
         "tab": tab,
         "tab_query": build_tab_query(tab),

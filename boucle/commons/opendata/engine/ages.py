@@ -8,9 +8,8 @@ from boucle.foundation.core import text
 
 BANDS = {"ages_0_2": (0, 2), "ages_3_5": (3, 5), "ages_6_11": (6, 11), "ages_12_17": (12, 17)}
 LAST_YEAR = 17
-MONTHS_PER_YEAR = 12
-UNIT = r"(?:ans?|years?|jaar|mois|months?|maanden)\b"
-MONTH_UNITS = ("mois", "month", "maand")
+UNIT = r"(?:ans?|years?|jaar|mois|months?|maanden|semaines?|sem|weeks?|weken)\b"
+UNITS_PER_YEAR = {("mois", "month", "maand"): 12, ("sem", "week", "weken"): 52}
 RANGE = re.compile(
     rf"\b(?:(?:de|entre|from|van) )?(\d{{1,2}}) ?({UNIT})? ?(?:[-–—/]|a|et|to|tot) ?(\d{{1,2}}) ?({UNIT}|$|(?=[,;|]))"
 )
@@ -48,6 +47,10 @@ def read_ages(cell: str) -> Ages:
     return Ages([band for band in BANDS if band in bands], rest, all(span in BANDS.values() for span in spans))
 
 
+def mentions_age(cell: str) -> bool:
+    return bool(re.search(rf"\d ?{UNIT}", text.fold(cell)))
+
+
 def _iter_bands(first: int, last: int) -> Iterator[str]:
     """A span that ends where a band begins leaves it out: “0-3 ans” is for those who are not yet at school."""
     for band, (start, end) in BANDS.items():
@@ -69,4 +72,4 @@ def _read_under(found: re.Match[str]) -> tuple[int, int]:
 
 
 def _to_years(number: str, unit: str) -> int:
-    return int(number) // MONTHS_PER_YEAR if unit.startswith(MONTH_UNITS) else int(number)
+    return int(number) // next((count for names, count in UNITS_PER_YEAR.items() if unit.startswith(names)), 1)

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.initiatives import place_names
 from boucle.during.initiatives.models import Photo
+from boucle.foundation.accounts.models import Scope
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
@@ -16,7 +17,7 @@ from boucle.foundation.lifecycle.enums import Reason, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.lifecycle.queries import HistoryEntry
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.models import Territory, Within
 
 REVIEW_DUE_FRACTION = 0.15  # a review is due when less than this share of the interval is left
 # A fiche archived for one of these reasons has its content hidden.
@@ -82,7 +83,7 @@ def list_public_history(contribution: Contribution) -> list[HistoryEntry]:
 
 def _build_history_line(contribution: Contribution, transition: Transition) -> HistoryEntry:
     what, how = _format_transition(contribution, transition)
-    return HistoryEntry(what, how, transition.at, _format_actor(contribution, transition.role))
+    return HistoryEntry(what, how, transition.at, _format_actor(contribution, transition))
 
 
 def _format_transition(contribution: Contribution, transition: Transition) -> tuple[str, str]:
@@ -108,14 +109,22 @@ def _format_changed_fields(contribution: Contribution, changed: Any) -> str:
     return ", ".join(str(labels.get(name, name)).lower() for name in changed)
 
 
-def _format_actor(contribution: Contribution, role: str) -> str:
-    if role == Role.AUTHOR:
+def _format_actor(contribution: Contribution, transition: Transition) -> str:
+    if transition.role == Role.AUTHOR:
         return contribution.initiative.organisation or _("its author")
-    if role == Role.REFERENT:
-        return _("referents %(of_place)s") % {"of_place": place_names.format_of_place(contribution.territory)}
-    if role == Role.COORDINATOR:
-        return _("coordination %(of_place)s") % {"of_place": place_names.format_of_place(contribution.territory)}
-    return "Boucle"
+    if transition.role not in (Role.REFERENT, Role.COORDINATOR):
+        return "Boucle"
+    place = _find_acting_territory(contribution, transition)
+    words = _("referents %(of_place)s") if transition.role == Role.REFERENT else _("coordination %(of_place)s")
+    return (words % {"of_place": place_names.format_of_place(place) if place else ""}).strip()
+
+
+def _find_acting_territory(contribution: Contribution, transition: Transition) -> Territory | None:
+    """Return for whom the member decided, which may be the commune's group. It is unknown once they have left."""
+    held = Scope.objects.filter(user=transition.actor_id or 0).values("territory")
+    around = Within.objects.filter(inside=contribution.territory_id, outside__in=held).select_related("outside")
+    nearest = around.order_by("distance").first()
+    return nearest.outside if nearest else None
 
 
 def get_last_reviewer(lines: list[HistoryEntry]) -> str:
@@ -144,7 +153,7 @@ def _build_author_history_line(contribution: Contribution, transition: Transitio
         Verb.REJECT: (_("Not accepted"), ", ".join(filter(None, [reason, transition.note]))),
     }
     what, how = labels[verb]
-    return HistoryEntry(what, how, transition.at, _format_actor(contribution, transition.role))
+    return HistoryEntry(what, how, transition.at, _format_actor(contribution, transition))
 
 
 def find_closure_report_time(contribution: Contribution) -> datetime | None:

@@ -169,18 +169,23 @@ def _list_round_lines(answers: DelphiAnswers) -> Iterator[Line]:
     types = sorted({str(ItemType(item.type).label) for item in answers.items})
     yield Line(_("Response methods"), ", ".join(types))
     yield Line(_("Origin of the proposals"), _format_origins(answers))
-    shown = ShownFeedback.objects.filter(sheet__round__in=answers.rounds).count()
+    yield Line(_("Feedback between rounds"), _describe_feedback(answers))
+
+
+def _describe_feedback(answers: DelphiAnswers) -> str:
+    """The group's figures exist only for a proposal that is rated again."""
+    repeated = [rounds[1] for number, rounds in answers.asked.items() if number in answers.judged and rounds[1:]]
+    if len(answers.rounds) <= 1:
+        return _("There was one round.")
+    if not repeated:
+        return _("No proposal was rated twice, so nobody saw the group’s ratings before giving their own.")
+    shown = ShownFeedback.objects.filter(sheet__round__in=answers.rounds, sheet__round__number__gte=min(repeated))
     feedback = _(
-        "From round two: one's own former answer, distribution, median and quartiles, by group of %(minimum)s people "
-        "or more, reasons without names. What each person saw was recorded (%(count)s times)."
+        "From round %(round)s: one's own former answer, distribution, median and quartiles, by group of %(minimum)s "
+        "people or more, reasons without names. What each person saw was recorded (%(count)s times)."
     )
-    has_feedback = len(answers.rounds) > 1
-    yield Line(
-        _("Feedback between rounds"),
-        feedback % {"minimum": answers.rule.minimum_cell, "count": format_number(shown)}
-        if has_feedback
-        else _("There was one round."),
-    )
+    count = format_number(shown.count())
+    return feedback % {"round": min(repeated), "minimum": answers.rule.minimum_cell, "count": count}
 
 
 def _format_origins(answers: DelphiAnswers) -> str:
@@ -224,6 +229,8 @@ def _list_result_lines(answers: DelphiAnswers, judged: list[JudgedItem], turnout
     ]
     yield Line(_("Settled proposals, with the round that settled them"), ", ".join(settled))
     moving = [str(judged_item.item.number) for judged_item in judged if judged_item.is_stable is False]
-    yield Line(_("Proposals whose answers were still changing"), ", ".join(moving) or _("No item."))
+    is_measured = any(each.is_stable is not None for each in judged)
+    otherwise = _("No item.") if is_measured else _("Not known: no proposal could be compared between two rounds.")
+    yield Line(_("Proposals whose answers were still changing"), ", ".join(moving) or otherwise)
     fragile = [str(judged_item.item.number) for judged_item in judged if judged_item.is_fragile]
     yield Line(_("Verdicts that dropouts could change"), ", ".join(fragile) or _("No verdict."))

@@ -16,7 +16,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations import queries
 from boucle.together.consultations.ballots.actions import participants
 from boucle.together.consultations.enums import ConsentStep, Method
-from boucle.together.consultations.models import Consultation, Panellist, Round
+from boucle.together.consultations.models import Consultation, Panellist, Round, RoundItem
 
 RESEND_INTERVAL_MINUTES = 10
 
@@ -168,7 +168,10 @@ def send_code(panellist: Panellist, code: str, *, dedupe_key: str) -> None:
 
 def _build_round_context(round_: Round) -> dict[str, Any]:
     consultation = round_.consultation
-    context: dict[str, Any] = {"round": round_.number, "shows_group": consultation.method == Method.DELPHI}
+    asked = RoundItem.objects.filter(round=round_).values("item")
+    earlier = RoundItem.objects.filter(item__in=asked, round__number__lt=round_.number)
+    shows_group = consultation.method == Method.DELPHI and earlier.exists()  # only a question that is asked again
+    context: dict[str, Any] = {"round": round_.number, "shows_group": shows_group}
     if consultation.method == Method.CONSENT:
         context["step"] = consultation.step or ConsentStep.CLARIFY
     if round_.closes_at is not None:

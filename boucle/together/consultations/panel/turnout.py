@@ -209,7 +209,7 @@ def format_nonrespondent_count(consultation: Consultation) -> str:
         return ""
     count = queries.select_nonrespondents(round_).count()
     if consultation.is_anonymous and count < consultation.minimum_cell:
-        message = _("Fewer than %(count)s people have not answered yet, or nobody.")
+        message = _("Fewer than %(count)s answers are missing. The exact number is hidden, to keep them anonymous.")
         return message % {"count": consultation.minimum_cell}
     message = ngettext("%(count)s person has not answered yet.", "%(count)s people have not answered yet.", count)
     return message % {"count": count} if count else ""
