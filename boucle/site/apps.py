@@ -10,7 +10,7 @@ class SiteConfig(AppConfig):
         from boucle.before.town import events as town_events
         from boucle.foundation.accounts import events, registry
         from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
-        from boucle.foundation.personal_data.actions import erasure
+        from boucle.foundation.personal_data.actions import endings, erasure
         from boucle.foundation.personal_data.registry import HOUR_SECONDS, PURGES
         from boucle.site import replays
         from boucle.site.departures import actions, queries
@@ -25,7 +25,8 @@ class SiteConfig(AppConfig):
         register_periodic(PeriodicTask("pending erasures", 60, erasure.finish_pending))
         register_periodic(PeriodicTask("communes that left", HOUR_SECONDS, erase_due, is_irreversible=True))
         for purge in PURGES.values():
-            register_periodic(PeriodicTask(purge.name, purge.seconds, purge.run, is_irreversible=True))
+            run = endings.unrecorded()(purge.run)
+            register_periodic(PeriodicTask(purge.name, purge.seconds, run, is_irreversible=True))
         if settings.BOUCLE["STATIC_COPY"]:
             from boucle.site.static_copy import jobs
 

@@ -2,11 +2,13 @@
 
 from typing import Any
 
+from boucle.before.plans.actions import make_private
 from boucle.during.crisis.alerts.subscribers.actions import subscriptions
 from boucle.during.mutual_aid.circles import actions as circles_actions
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.core import phones
 from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.actions.archive import replay_unpublish
 from boucle.foundation.lifecycle.rules import Principal
 from boucle.foundation.personal_data import engine, registry
 from boucle.foundation.personal_data.actions import columns, endings, erasure, suppression
@@ -25,7 +27,12 @@ def register() -> None:
     endings.REPLAYS |= {
         "delete": columns.delete,
         "update": columns.overwrite,
-        "erasure": erasure.replay_erasure,
+        "blank": columns.blank,
+        "mask": columns.replay_mask,
+        "unpublish": replay_unpublish,
+        "private plan": make_private,
+        "erasure": erasure.replay_request,
+        "erased": erasure.replay_finished,
         "suppression": suppression.suppress,
         "unsubscribe": subscriptions.unsubscribe,
         "scope": accounts_actions.limit_scopes,

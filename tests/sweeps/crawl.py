@@ -24,7 +24,7 @@ from boucle.foundation.live import queries as live_queries
 from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.territories.queries import revision_cache
 from tests import html_forms
-from tests.sweeps import exchanges, filling, inboxes, routes
+from tests.sweeps import exchanges, exposure, filling, inboxes, routes
 
 PAGES_PER_ROUTE = 5 if os.environ.get("ALL") else 1  # in each walk
 VARIANTS_PER_PAGE = 5  # links to one route with other parameters, such as a list's filters
@@ -85,6 +85,7 @@ class Crawl:
     opened: Counter = field(default_factory=Counter)  # by route
     offered: Counter = field(default_factory=Counter)  # by kind of button; and kinds, by route
     done: set = field(default_factory=set)  # the kinds of button that had an effect
+    endings: list[tuple] = field(default_factory=list)  # a press, what it took back, and what a restore gives again
     to_try: dict = field(default_factory=dict)  # by client: a button of each route
 
     def run(self, walks):
@@ -189,19 +190,30 @@ class Crawl:
         for offer in offers:
             if offer.kind not in self.done:
                 with _undone(offer.client):
-                    self._press(offer, depth)
+                    pressed = self._press(offer, depth)
+                if pressed:
+                    self._restore(offer, *pressed)
+
+    def _restore(self, offer, request, after):
+        """The press has been undone, as by a backup from just before it."""
+        with _undone(offer.client):
+            taken, back = exposure.compare(after)
+        if taken:
+            self.endings.append((request, taken, back))
 
     def _press(self, offer, depth):
         inbox = inboxes.Inbox()
         for form, exchange in filling.submit(offer.client, offer.form, offer.button, offer.kind[0]):
             self.posts.append(_summarize(offer, form, exchange))
         if exchange.is_refused:
-            return
+            return None
+        pressed = self.posts[-1], exposure.read_after(exchange.tables)
         if exchange.tables or not exchange.location:
             self.done.add(offer.kind)
         if depth < MAX_DEPTH:
             mailed = [("", url) for url in inbox.list_links() if self._is_unexplored(url)]
             self._press_all(self._read(offer.client, mailed, self._is_unexplored, exchange), depth + 1)
+        return pressed
 
 
 def _summarize(offer, form, exchange):

@@ -36,7 +36,7 @@ FOREIGN = {"BE": FRENCH, "FR": BELGIAN}
 TOWNS = {"BE": "Esneux", "FR": "Nantua"}
 OF_BOTH = {
     "the API is the same on every site": "opendata:openapi",
-    "an author may choose any open licence": "library:propose",
+    "an author may choose any open licence": "library:propose library:new_session",
 }
 # The sources of messages that only a French site shows, by reason.
 ONLY_IN_FRANCE = {

@@ -15,7 +15,7 @@ NOT_FROM_A_PAGE = {
     """,
     "it takes the form of a released page, which has been merged into another": """
         crisis:add_party crisis:alert_calls mutual_aid:call plans:debrief_write plans:end plans:map plans:review
-        plans:verify plans:zone site:territory_logo
+        plans:verify plans:zone site:territory_logo moderation:situation_new plans:activate
     """,
     "it is a route of django-allauth that only redirects, or that the site does not use": """
         account_email_verification_sent account_signup account_set_password socialaccount_connections

@@ -17,6 +17,7 @@ VICTIMS = Activity(
     retention=_("%(closed)d days after the file is closed"),
     periods={"closed": rules.RETENTION},
     has_health_data=True,
+    form="victims",
 )
 COMMUNE = "recovery__territory"
 FREE_TEXT = "description lodging_place next_step"

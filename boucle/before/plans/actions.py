@@ -18,6 +18,7 @@ from boucle.foundation.core import clock, form_keys, text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.slugs import build_unique_slug
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
@@ -90,11 +91,18 @@ def close_to_public(*, plan: Plan, user: User) -> Plan:
     """Hide the plan from the public. Its sections keep their state, so publishing it again shows the same sections."""
     rules.check_manage(plan, user)
     if plan.opened_at is not None:
+        endings.record_rows("private plan", plan)
+        make_private([plan])
+    return plan
+
+
+def make_private(plans: Iterable[Plan]) -> None:
+    """It is replayed as a whole after a restore, because the search index must forget the plan too."""
+    for plan in plans:
         Leaflet.objects.filter(former_plan=plan, is_limited=True).update(is_public=False)
         plan.opened_at = None
         plan.save(update_fields=["opened_at"])
         _reindex_plan(plan)
-    return plan
 
 
 def _reindex_plan(plan: Plan) -> None:

@@ -22,6 +22,7 @@ PEOPLE = Activity(
     ),
     periods={"names": rules.NAME_RETENTION, "open": rules.UNRESOLVED_RETENTION},
     has_health_data=True,
+    form="reports",
 )
 IS_FOLLOWED = Q(situation__closed_at=None) & Q(is_erased=False)
 IN_DANGER = Hold(lambda: Q(status__in=engine.EMERGENCIES, continued_as=None))

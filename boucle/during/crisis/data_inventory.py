@@ -40,6 +40,7 @@ MESSAGES = Activity(
     ),
     periods={"closed": contact.RETENTION_AFTER_SITUATION, "open": UNRESOLVED_RETENTION},
     has_health_data=True,
+    form="reports",
 )
 ALERTS = Activity(
     name=_("Alerts to residents"),
@@ -50,6 +51,7 @@ ALERTS = Activity(
     basis=Basis.CONSENT,
     retention=_("Until you unsubscribe. A hash then stops an import from adding you again, for %(hash)d days"),
     periods={"hash": suppression.RETENTION},
+    form="alerts",
 )
 
 ROOM = "room__situation__territory"

@@ -49,6 +49,7 @@ MUTUAL_AID = Activity(
         "suspended": periodic.SUSPENSION_RETENTION,
     },
     has_health_data=True,
+    form="help",
 )
 REGISTER = Activity(
     name=_("Register of vulnerable people"),

@@ -3,16 +3,19 @@
 from datetime import date, timedelta
 from functools import partial
 from smtplib import SMTPException
+from typing import Any
 
 from allauth.account.models import EmailAddress
 from allauth.mfa.models import Authenticator
 from allauth.socialaccount.models import SocialAccount
 from django.conf import settings
 from django.contrib.auth.hashers import make_password
+from django.contrib.sessions.models import Session
 from django.core.exceptions import ValidationError
 from django.core.mail import get_connection, send_mail
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Model, QuerySet
+from django.http import HttpRequest
 from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils.translation import gettext
@@ -20,10 +23,10 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.accounts import events, queries, rules
 from boucle.foundation.accounts.enums import Post, Right
-from boucle.foundation.accounts.models import Invitation, Scope, User
+from boucle.foundation.accounts.models import FactorReset, Invitation, Scope, User
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.core.errors import NotAllowedError
-from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.actions import columns, endings
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
@@ -43,7 +46,7 @@ def create_member(*, email: str, name: str = "", password: str | None = None, ph
 def set_password(*, user: User, password: str) -> None:
     """Change the password, which ends the user's existing sessions."""
     if user.has_usable_password():  # it may have leaked, so a restore must not bring it back
-        endings.record_rows("update", user, password=make_password(None))
+        columns.overwrite(user, password=make_password(None))
     user.set_password(password)
     user.save(update_fields=["password"])
 
@@ -108,7 +111,7 @@ def invite_commune(*, by: User, commune: Territory, email: str) -> Invitation:
     invitation = _create_invitation(by, email, rules.ScopeOffer(commune, None, Post.COORDINATOR, frozenset(Right)))
     for previous in others:
         events.invitation_closed.send(sender=None, invitation=previous)
-        previous.delete()
+        columns.delete(previous)
     return invitation
 
 
@@ -136,7 +139,7 @@ def _create_invitation(by: User, email: str, offer: rules.ScopeOffer, *, phone: 
     events.invitation_created.send(sender=None, invitation=invitation)
     transaction.on_commit(partial(_send_invitation, invitation, secret))
     for previous in replaced:
-        previous.delete()
+        columns.delete(previous)
         # Cancel the previous email only after queuing the new one. `is_mail_server_down` needs the previous email's
         # error.
         transaction.on_commit(partial(events.invitation_closed.send, sender=None, invitation=previous))
@@ -163,8 +166,7 @@ def _send_invitation(invitation: Invitation, secret: str) -> None:
 def withdraw_invitation(*, by: User, invitation: Invitation) -> None:
     rules.check_coordinate(by, invitation.territory_id)
     events.invitation_closed.send(sender=None, invitation=invitation)
-    endings.record_rows("delete", invitation)
-    invitation.delete()
+    columns.delete(invitation)
 
 
 @transaction.atomic
@@ -267,7 +269,7 @@ def set_absence(*, user: User, until: date | None) -> None:
 @transaction.atomic
 def set_administrator(*, user: User, is_administrator: bool) -> None:
     if user.is_staff and not is_administrator:
-        endings.record_rows("update", user, is_staff=False)
+        columns.overwrite(user, is_staff=False)
     user.is_staff = is_administrator
     user.save(update_fields=["is_staff"])
 
@@ -286,6 +288,26 @@ def update_profile(*, user: User, name: str, phone: str) -> None:
     user.save(update_fields=["name", "phone"])
     if phone and phone != old_phone:
         events.phone_changed.send(User, user=user, old_phone=old_phone)
+
+
+@transaction.atomic
+def reset_second_factor(*, user: User, by: User | None) -> None:
+    """Remove all of a member's second factors, and sign out the lost phone. `by` is None on the command line."""
+    if by is not None:
+        rules.check_reset_factor(by, user)
+    Authenticator.objects.filter(user=user).delete()
+    columns.overwrite(user, access_ended_at=clock.now())
+    events.factor_reset.send(sender=None, reset=FactorReset.objects.create(user=user, by=by, at=clock.now()))
+
+
+def record_removed_credential(*, instance: Model, **kwargs: Any) -> None:
+    """django-allauth deletes second factors and linked identities itself, so their ending is recorded from a signal."""
+    endings.record_rows("delete", instance)
+
+
+def record_sign_out(*, request: HttpRequest, **kwargs: Any) -> None:
+    """A backup holds the session too, and would sign a borrowed computer in again."""
+    endings.record_rows("delete", Session.objects.filter(pk=request.session.session_key))
 
 
 @transaction.atomic

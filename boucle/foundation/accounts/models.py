@@ -149,3 +149,14 @@ class Invitation(Rights):
 
     def __str__(self) -> str:
         return f"{self.post_label}, {self.territory}"
+
+
+class FactorReset(models.Model):
+    """The trace of a second factor that somebody other than its owner removed."""
+
+    user = models.ForeignKey(User, models.CASCADE, related_name="factor_resets")
+    by = models.ForeignKey(User, models.PROTECT, null=True, related_name="+")  # null: on the server's command line
+    at = models.DateTimeField()
+
+    class Meta:
+        ordering = ["-at", "-id"]

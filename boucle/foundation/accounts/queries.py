@@ -8,6 +8,7 @@ from datetime import date
 from itertools import groupby
 from typing import NamedTuple
 
+from allauth.mfa.models import Authenticator
 from django.conf import settings
 from django.contrib.auth.models import AnonymousUser
 from django.db.models import Exists, F, Q, QuerySet
@@ -326,3 +327,9 @@ def list_outsiders(user: AnyUser, place: Territory | None = None) -> list[User]:
     if place:
         places = places.filter(outward__outside=place)
     return [each for provider in registry.OUTSIDER_PROVIDERS for each in provider(places)]
+
+
+def select_with_second_factor() -> QuerySet[User]:
+    """Recovery codes alone do not count: they only stand in for a phone or a passkey."""
+    factors = Authenticator.objects.exclude(type=Authenticator.Type.RECOVERY_CODES)
+    return User.objects.filter(pk__in=factors.values("user"))

@@ -130,6 +130,20 @@ def check_remove_scope(user: User, scope: Scope) -> None:
         )
 
 
+def can_reset_factor(by: User, user: User) -> bool:
+    """A coordinator may not weaken an account that reaches further than their own."""
+    if by == user or by.is_staff:
+        return by != user
+    scopes = queries.list_scopes(user)
+    outside = scopes.exclude(territory__in=queries.list_coordinated_territories(by))
+    return not user.is_staff and scopes.exists() and not outside.exists()
+
+
+def check_reset_factor(by: User, user: User) -> None:
+    if not can_reset_factor(by, user):
+        raise PermissionDenied(_("Only another administrator of the site can reset this person’s second factor."))
+
+
 def check_can_own(user: User) -> None:
     if user.is_observer:
         raise NotAllowedError(str(READ_ONLY_OWNER))

@@ -2,7 +2,7 @@
 
 from django.urls import URLPattern, URLResolver, include, path
 
-from boucle.foundation.accounts.views import administrator, invitations, links, members, profile, sign_in
+from boucle.foundation.accounts.views import administrator, invitations, links, members, profile, second_factor, sign_in
 
 account_patterns: list[URLPattern] = [
     path("", profile.account_detail, name="account"),
@@ -11,6 +11,7 @@ account_patterns: list[URLPattern] = [
     path("delete/", profile.delete_account, name="delete"),
     path("people/", members.member_list, name="people"),
     path("people/<int:number>/", members.edit_scope, name="scope"),
+    path("people/<int:number>/second-factor/", second_factor.reset_second_factor, name="reset_factor"),
     path("invite/", invitations.create_invitation, name="invite"),
     path("invitation/<int:number>/withdraw/", members.withdraw_invitation, name="withdraw_invitation"),
     path("invitation/<int:number>/resend/", members.resend_invitation, name="resend_invitation"),

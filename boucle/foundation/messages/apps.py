@@ -10,10 +10,10 @@ class MessagesConfig(AppConfig):
     label = "outgoing"  # django.contrib already uses "messages"
 
     def ready(self) -> None:
-        from boucle.foundation.accounts.events import invitation_closed
+        from boucle.foundation.accounts.events import factor_reset, invitation_closed
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.messages import jobs, queries
-        from boucle.foundation.messages.actions import enqueue, reminders, sms
+        from boucle.foundation.messages.actions import account_emails, enqueue, reminders, sms
         from boucle.foundation.messages.actions.task_emails import notify_task_ended, notify_task_owner
         from boucle.foundation.sms.events import attention_needed
         from boucle.foundation.tasks import events
@@ -22,6 +22,7 @@ class MessagesConfig(AppConfig):
         events.task_assigned.connect(notify_task_owner)
         events.task_ended.connect(notify_task_ended)
         invitation_closed.connect(enqueue.cancel_invitation_email)
+        factor_reset.connect(account_emails.notify_factor_reset)
         attention_needed.connect(sms.notify_gateway_problem)
         emails = registry.PeriodicTask(
             "letters", 3, jobs.send_all_due, threads=SENDER_THREADS, next_in=queries.seconds_until_next

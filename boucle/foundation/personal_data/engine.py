@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
+from difflib import SequenceMatcher
 from functools import cached_property
 from typing import Any
 
@@ -17,6 +18,7 @@ NUMBER_PREFIX = re.compile(rf"(?:(?:\+|00)\d{{2,3}}{GAP})?(?:0{GAP})?(?:\d{GAP})
 DIGITS = re.compile(rf"\d(?:{GAP}\d){{7,}}")
 SIGNIFICANT_DIGITS = 8  # what every way of writing a number has in common
 MIN_QUOTED_WORDS, MAX_NAME_WORDS = 4, 6
+MAX_PHRASE_WORDS = 12  # of what a replay can recognise by its hash
 
 Span = tuple[int, int]
 
@@ -147,6 +149,29 @@ def build_quotation_terms(texts: Iterable[str]) -> Terms:
 
 def split_words(text: str) -> list[str]:
     return WORD.findall(fold(text))
+
+
+def to_phrase(text: str) -> str:
+    return " ".join(fold(each) for each in WORD.findall(text))
+
+
+def iter_phrases(text: str) -> Iterator[str]:
+    words = to_phrase(text).split()
+    for start in range(len(words)):
+        for length in range(1, MAX_PHRASE_WORDS + 1):
+            yield " ".join(words[start : start + length])
+
+
+def list_removed_phrases(old: str, new: str) -> list[str]:
+    """Return the passages that masking took out of a text. A long one comes in pieces that overlap."""
+    words = to_phrase(old).split()
+    changes = SequenceMatcher(None, words, to_phrase(new).split(), autojunk=False).get_opcodes()
+    phrases = []
+    for start, end in ((start, end) for tag, start, end, *_rest in changes if tag in ("delete", "replace")):
+        last = max(start, end - MAX_PHRASE_WORDS)
+        starts = [*range(start, last, MAX_PHRASE_WORDS - 1), last]
+        phrases += [" ".join(words[at : min(end, at + MAX_PHRASE_WORDS)]) for at in starts]
+    return phrases
 
 
 def map_strings(value: Any, change: Callable[[str], str]) -> Any:

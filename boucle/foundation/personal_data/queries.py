@@ -114,6 +114,18 @@ def select_by_keys(keys: Iterable[str]) -> Iterator[tuple[Role | Table, Rows]]:
     return ((each, registry.select_all(each.model).filter(pk__in=ids[each.key])) for each in sources if each.key in ids)
 
 
+def load_by_keys(keys: Iterable[str], country: str) -> list[Result]:
+    """Return the records among these keys."""
+    roles = [(source, rows) for source, rows in select_by_keys(keys) if isinstance(source, Role)]
+    return [record for role, rows in roles for record in load_records(role, rows, country)]
+
+
+def list_texts(source: Role | Table, rows: Rows) -> list[str]:
+    if isinstance(source, Role):
+        return []
+    return engine.list_strings([list(each) for each in rows.values_list(*source.text.split())])
+
+
 def select_related(role: Role, ids: Sequence[int]) -> list[Rows]:
     return [registry.select_all(model).filter(**{f"{path}__in": ids}) for model, path in role.related.items()]
 
@@ -161,10 +173,14 @@ def exclude_held(source: Role | Table, rows: Rows) -> Rows:
 
 
 def list_archive_mentions(territory: Territory, terms: engine.Terms) -> list[str]:
-    """Return the keys of the rows of the territory's crisis archives that hold one of the terms."""
+    return list_mentions(territory, terms, [each for each in registry.TABLES.values() if each.situation])
+
+
+def list_mentions(territory: Territory, terms: engine.Terms, tables: Iterable[Table]) -> list[str]:
+    """Return the keys of the territory's rows, in these tables, that hold one of the terms."""
     keys = []
     alternatives = patterns.for_terms(terms)
-    for table in (each for each in registry.TABLES.values() if each.situation and each.territory):
+    for table in (each for each in tables if each.territory):
         rows = _select_resembling(table, territory, alternatives)
         keys += [f"{table.key}:{pk}" for pk, *values in rows if any(map(terms.find, engine.list_strings(values)))]
     return keys
@@ -175,11 +191,12 @@ def is_record(key: str) -> bool:
 
 
 def list_other_records(territory: Territory, keys: Sequence[str]) -> list[str]:
-    """Return the keys of the records that now belong to the same people as these."""
+    """Return the keys of the territory's records that now belong to the same people as these."""
     country = phones.get_region(territory.country, territory.code)
-    roles = [(source, rows) for source, rows in select_by_keys(keys) if isinstance(source, Role)]
-    wanted = {each.who for role, rows in roles for each in list_details(load_records(role, rows, country))}
-    records = list(islice(_find_records(territory, list(wanted)), MAX_RESULTS)) if wanted else []
+    known = load_by_keys(keys, country)
+    wanted = {each.who for each in list_details(known)}
+    found = islice(_find_records(territory, list(wanted)), MAX_RESULTS) if wanted else ()
+    records = list({each.key: each for each in (*found, *known)}.values())
     return [each.key for person in _group(records) if any(each.key in keys for each in person) for each in person]
 
 
@@ -226,7 +243,7 @@ def _add_mentions(found: Findings, territory: Territory, known: Sequence[engine.
 
 
 def _find_mentions(found: Findings, territory: Territory, alternatives: list[list[str]]) -> Iterator[Result]:
-    listed = _list_own_rows(found)
+    listed = list_own_rows(found.results)
     is_alone = len(found.people) <= 1 and len(found.asked.words) != 1
     is_identified = any(each.is_certain for each in found.results)
     # Relatives share a surname and a door, and another person's record is mostly about them.
@@ -245,11 +262,11 @@ def _find_mentions(found: Findings, territory: Territory, alternatives: list[lis
                 yield Result(table, pk, " · ".join(dict.fromkeys(excerpts)), is_certain=is_certain)
 
 
-def _list_own_rows(found: Findings) -> set[tuple[str, int]]:
+def list_own_rows(results: Sequence[Result]) -> set[tuple[str, int]]:
     """Return the rows that are part of a record, and so are not mentions."""
-    listed = {(each.source.model, each.pk) for each in found.results if not getattr(each.source, "is_shared", False)}
+    listed = {(each.source.model, each.pk) for each in results if not getattr(each.source, "is_shared", False)}
     for role in registry.ROLES.values():
-        if ids := [each.pk for each in found.results if each.source is role]:
+        if ids := [each.pk for each in results if each.source is role]:
             for rows in select_related(role, ids):
                 listed.update((stored_labels.get_label(rows.model), pk) for pk in rows.values_list("pk", flat=True))
     return listed

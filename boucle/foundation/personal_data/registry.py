@@ -18,6 +18,12 @@ Rows = QuerySet[Any]
 HOUR_SECONDS = 60 * 60
 DAY_SECONDS = 24 * 60 * 60
 EVERY_SITUATION, OWN_TERRITORY = "*", "."  # for `Role.situation`: the closed crises of the site, or of the row's place
+EXPLICIT_CONSENT = _(
+    "Explicit consent (GDPR, art. 9.2.a), or the vital interests of somebody who cannot give it (9.2.c)"
+)
+PUBLIC_INTEREST = _(
+    "Substantial public interest (GDPR, art. 9.2.g), or the vital interests of somebody who cannot consent (9.2.c)"
+)
 EMERGENCY = _("An emergency is open")
 
 
@@ -45,6 +51,12 @@ class Table:
     def key(self) -> str:
         return self.model
 
+    @property
+    def crisis(self) -> str:
+        """The path of the crisis in which the row was written, if any."""
+        is_in_room = self.territory.endswith("situation__territory")
+        return self.territory.removesuffix("__territory") if is_in_room else self.situation
+
 
 @dataclass(frozen=True)
 class Role:
@@ -71,6 +83,11 @@ class Role:
     situation: str = ""  # path of the crisis whose archives may mention the person
     imported_list: ImportedList | None = None  # an erased person is kept out of this list's imports
 
+    @property
+    def crisis(self) -> str:
+        """The path of the one crisis that handled the record, if any."""
+        return "" if self.situation in (EVERY_SITUATION, OWN_TERRITORY) else self.situation
+
     def list_paths(self, detail: str) -> list[str]:
         shared = [f"{self.contact}__{'street' if detail == 'address' else detail}"] if self.contact else []
         return [*shared, *getattr(self, detail).split()]
@@ -96,6 +113,12 @@ class Activity:
     retention: Any  # with a placeholder for each of `periods`
     periods: Mapping[str, timedelta] = field(default_factory=dict)  # the constants that the purges use
     has_health_data: bool = False
+    form: str = ""  # the name of its short notice, for the residents' form that feeds it
+
+    @property
+    def health_condition(self) -> Any:
+        """The exception of GDPR article 9.2 under which health data is processed."""
+        return EXPLICIT_CONSENT if self.basis == Basis.CONSENT else PUBLIC_INTEREST
 
     @property
     def retention_text(self) -> str:

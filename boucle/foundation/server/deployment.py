@@ -78,7 +78,8 @@ def validate(deployment: Deployment) -> None:
             message = _("%(path)s is on a read-only disk: mount it for writing, or choose another folder.")
             raise DeploymentError(message % {"path": folder})
         if not (folder.is_dir() and os.access(folder, os.W_OK)):
-            command = f"install -d -o boucle -g boucle -m {mode} {folder}"
+            # By number, which is all that a container's host knows of its user.
+            command = f"install -d -o {os.getuid()} -g {os.getgid()} -m {mode} {folder}"
             message = _("Boucle cannot write to %(path)s. As root, run: %(command)s")
             raise DeploymentError(message % {"path": folder, "command": command})
 

@@ -12,7 +12,7 @@ from boucle.foundation.accounts.rules import DENIED_MESSAGES
 from boucle.foundation.accounts.views import administrator, current_user
 from boucle.foundation.core import restores, viewer
 from boucle.foundation.core.errors import NotAllowedError
-from boucle.site.access import routes, rules
+from boucle.site.access import routes, rules, second_factor
 from boucle.site.views import errors
 
 # Scripts call these, and expect the view's own 401.
@@ -55,7 +55,7 @@ class AccessMiddleware:
         is_write = request.method not in current_user.SAFE_METHODS
         if user.is_observer and (right := rules.find_missing_right(user, access, is_write=is_write)):
             raise PermissionDenied(DENIED_MESSAGES[right])
-        return None
+        return second_factor.ask_if_lacking(request, match, user, access)
 
     def process_exception(self, request: HttpRequest, error: Exception) -> HttpResponseBase | None:
         """A button on an outdated page is no server error, even if its view did not expect the refusal."""

@@ -54,7 +54,7 @@ DECLARED = {
         "search": "follow global",
         "site": (
             "about accessibility charter circle_code code guide guides home language logo rights territory "
-            "workshop_code"
+            "short_notice workshop_code"
         ),
         "standby": "procedure",
         "territories": "address street_names street_tile suggest",
@@ -168,6 +168,7 @@ DECLARED = {
         ),
     },
     Access.HEALTH: {
+        "accounts": "reset_factor",
         "server": "state",
         "sms": "status",
         "voice": "status",

@@ -5,7 +5,7 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.core import phones, text
+from boucle.foundation.core import languages, phones, text
 from boucle.foundation.territories.models import Territory
 
 
@@ -32,5 +32,6 @@ class PersonForm(forms.Form):
 
 
 class SelectionForm(forms.Form):
-    do = forms.ChoiceField(choices=[(each, each) for each in ("export", "review", "erase")])
+    do = forms.ChoiceField(choices=[(each, each) for each in ("export", "print", "review", "erase")])
+    language = forms.ChoiceField(choices=languages.NAMES, required=False)
     keys = forms.Field(widget=forms.MultipleHiddenInput, required=False)

@@ -6,12 +6,14 @@ from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
+from django.template.loader import render_to_string
 from django.utils.translation import gettext as _
 
+from boucle.after.library.publications import documents
 from boucle.before.town.views import get_town
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import clock, downloads, form_pages
-from boucle.foundation.personal_data import exports, queries, registry
+from boucle.foundation.core import clock, downloads, form_pages, languages
+from boucle.foundation.personal_data import elsewhere, exports, printout, queries, registry
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.personal_data.enums import Operation
 from boucle.foundation.personal_data.models import Access, PendingErasure
@@ -19,6 +21,7 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import profiles
+from boucle.site.data_rights import actions, officer_file
 from boucle.site.data_rights.forms import PersonForm, SelectionForm
 from boucle.site.views import legal
 
@@ -37,17 +40,18 @@ def person_data(request: MemberRequest, slug: str) -> HttpResponse:
     found = queries.find_person(territory, **form.cleaned_data["who"])
     selection = SelectionForm(request.POST)
     command, keys = (selection.cleaned_data["do"], selection.cleaned_data["keys"]) if selection.is_valid() else ("", [])
-    chosen = [each for each in found.results if each.key in keys and (command == "export" or not each.kept)]
+    is_copy = command in ("export", "print")
+    chosen = [each for each in found.results if each.key in keys and (is_copy or not each.kept)]
     if chosen and command == "erase":
         return _erase(request, territory, found, keys)
-    if chosen and command == "export":
-        erasure.log_access(territory=territory, user=request.user, operation=Operation.EXPORT, count=len(chosen))
-        response = HttpResponse(exports.build_json(chosen), content_type="application/json")
-        return downloads.as_file(response, f"personal-data-{clock.today()}.json")
+    if chosen and is_copy:
+        return _give_copy(request, territory, chosen, selection.cleaned_data)
     erasure.log_access(territory=territory, user=request.user, operation=Operation.SEARCH, count=len(found.results))
     people = [person for person in found.people if any(each.key in keys for each in person)]
     concerned = [*chosen, *(each for person in people for each in person)] if chosen else found.results
     context |= {"found": found, "chosen": chosen, "people": len(people), "is_choice_missing": bool(command)}
+    context["other_rooms"] = list(elsewhere.find(territory, [each.key for each in chosen or found.results]))
+    context |= {"languages": languages.NAMES, "language": languages.get_language_code()}
     context["has_emergency"] = any(each.hold is registry.EMERGENCY for each in concerned)
     return render(request, "site/data_rights/erase.html" if chosen else "site/data_rights/person.html", context)
 
@@ -59,10 +63,40 @@ def processing_record(request: MemberRequest, slug: str) -> HttpResponse:
     context = {
         "place": place,
         "today": clock.today(),
+        "measures": officer_file.list_measures(),
         **legal.build_privacy_context(),
         **profiles.get_legal_notice(place),
     }
     return render(request, "site/data_rights/record.html", context)
+
+
+@member_view("GET")
+def download_file(request: MemberRequest, slug: str, name: str) -> HttpResponse:
+    """Download the data protection officer's file: record, impact assessment, agreement and steps after a breach."""
+    content = officer_file.build_booklet(get_town(request, slug))
+    return documents.build_document_response(content, name, f"data-protection-{slug}")
+
+
+def _give_copy(
+    request: MemberRequest, territory: Territory, chosen: list[queries.Result], data: dict[str, Any]
+) -> HttpResponse:
+    erasure.log_access(territory=territory, user=request.user, operation=Operation.EXPORT, count=len(chosen))
+    other_rooms = actions.pass_on_access_request(territory=territory, chosen=chosen)
+    if data["do"] == "export":
+        response = HttpResponse(exports.build_json(chosen), content_type="application/json")
+        return downloads.as_file(response, f"personal-data-{clock.today()}.json")
+    with languages.use_resident_language(data["language"], territory.national):
+        context = {
+            "place": territory,
+            "today": clock.today(),
+            "activities": printout.build_printout(chosen),
+            "other_rooms": other_rooms,
+            "country": territory.national,
+            "language": languages.get_language_code(),
+            **profiles.get_legal_notice(territory),
+        }
+        sheet = render_to_string("site/data_rights/sheet.html", context)
+    return render(request, "site/data_rights/printout.html", {"place": territory, "sheet": sheet})
 
 
 def _build_history(request: MemberRequest, territory: Territory) -> dict[str, Any]:
@@ -82,6 +116,6 @@ def _erase(request: MemberRequest, territory: Territory, found: queries.Findings
     if outcome.delayed:
         text = _("Items not erased yet: %(count)d. They will be erased automatically.")
         messages.warning(request, text % {"count": outcome.delayed})
-    if left := len(found.results) - outcome.erased - outcome.delayed:
+    if left := sum(each.key not in keys or bool(each.kept) for each in found.results):
         messages.info(request, _("Items kept: %(count)d.") % {"count": left})
     return redirect("site:person_data", territory.slug)

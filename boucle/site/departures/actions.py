@@ -19,7 +19,7 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.models import OutgoingEmail
-from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.actions import columns, endings
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Entrusted
 from boucle.foundation.territories.models import Territory
@@ -42,7 +42,7 @@ def end_access(
     if leaves_directory:
         _vacate_roles(user, places, by)
     for row, column in queries.list_shared_links(places) if renews_links else ():
-        endings.record_rows("update", row, **{column: ""})
+        columns.overwrite(row, **{column: ""})
         setattr(row, column, ids.generate_secret())
         row.save(update_fields=[column])
         if isinstance(row, Team):
@@ -102,7 +102,7 @@ def _hand_over(user: User, places: queries.Places, by: User, successor: User) ->
 def _revoke(user: User, places: queries.Places, by: User) -> None:
     for invitation in queries.select_invitations(user, places):
         accounts_actions.withdraw_invitation(by=by, invitation=invitation)
-    endings.revoke(queries.select_keys(user, by, places))
+    columns.revoke(queries.select_keys(user, by, places))
     Contact.objects.filter(pk__in=queries.select_report_readers(user, places).values("contact")).delete()
     accounts_actions.revoke_access(user=user, places=places)
     if not queries.has_access(user):  # a queued email does not record its territory

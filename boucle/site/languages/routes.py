@@ -1,7 +1,7 @@
 """The routes that a resident needs in a crisis. Their pages also exist in Dutch and German."""
 
 BY_NAMESPACE = {
-    "site": "home territory",
+    "site": "home short_notice territory",
     "crisis": (
         "public_alerts check_address declare follow report_signal revise_report withdraw_report restore_report "
         "erase_report sign_up confirm_subscription subscription"

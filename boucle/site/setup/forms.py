@@ -43,6 +43,11 @@ def _build_line_field(label: Any, help_text: Any = "", **options: Any) -> LineFi
     return LineField(label=label, help_text=help_text, **{"required": False, "max_length": 300, **options})
 
 
+def _build_link_field(label: Any) -> forms.URLField:
+    help_text = gettext_lazy("The address of the page where it is published.")
+    return forms.URLField(label=label, help_text=help_text, required=False, max_length=300, assume_scheme="https")
+
+
 def _build_euro_field(label: Any) -> forms.DecimalField:
     return forms.DecimalField(label=label, min_value=0, max_digits=10, decimal_places=4, localize=True, required=False)
 
@@ -191,12 +196,31 @@ class LegalForm(SettingsForm):
     data_protection_officer = _build_line_field(
         gettext_lazy("Data protection officer"), gettext_lazy("An email address, or a name and a postal address.")
     )
+    hosting = _build_line_field(
+        gettext_lazy("Host of the server"),
+        gettext_lazy("Its name, its address, and the country where the data is kept."),
+    )
     audit = _build_line_field(
         gettext_lazy("Latest accessibility audit"),
         gettext_lazy(
             "For example: 72 % Atelier Accès, March 2027. Without an audit, the site is declared not compliant."
         ),
         validators=[RegexValidator(f"^{AUDIT_PATTERN.pattern}", gettext_lazy("Begin with the percentage."))],
+    )
+    accessibility_date = forms.DateField(
+        label=gettext_lazy("Date of your accessibility statement"),
+        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
+        required=False,
+    )
+    accessibility_plan = _build_link_field(gettext_lazy("Multi-year accessibility plan"))
+    accessibility_actions = _build_link_field(gettext_lazy("This year’s accessibility action plan"))
+
+
+class SecurityForm(SettingsForm):
+    require_second_factor = forms.BooleanField(
+        label=gettext_lazy("Require a second factor of every member"),
+        help_text=gettext_lazy("Those who have none must set one up, but never while a crisis is open."),
+        required=False,
     )
 
 

@@ -21,6 +21,7 @@ from boucle.commons.opendata.actions import keys as keys_actions
 from boucle.commons.opendata.models import ApiKey
 from boucle.commons.opendata.rules import ImportRefusedError
 from boucle.foundation.accounts import actions as accounts_actions
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import administrator, current_user
 from boucle.foundation.accounts.views.administrator import administrator_required
@@ -101,7 +102,8 @@ def administrator_list(request: HttpRequest) -> HttpResponse:
         member = or_404(others.filter(pk=data["member"]).first())
         accounts_actions.set_administrator(user=member, is_administrator=data["grant"])
         return redirect("site:administrators")
-    return render(request, "site/setup/administrators.html", {"members": others})
+    context = {"members": others, "protected": set(others & accounts_queries.select_with_second_factor())}
+    return render(request, "site/setup/administrators.html", context)
 
 
 class RevokeForm(ButtonForm):
@@ -245,6 +247,7 @@ PAGES = {
     "identity": Page(gettext_lazy("Name and logo"), setup_forms.IdentityForm, _save_logo),
     "origin": Page(gettext_lazy("Public URL"), setup_forms.OriginForm, _keep_current_host),
     "legal": Page(gettext_lazy("Legal notice"), setup_forms.LegalForm),
+    "security": Page(gettext_lazy("Second factor"), setup_forms.SecurityForm),
     "email": Page(gettext_lazy("Email"), setup_forms.EmailForm, _test_email, gettext_lazy("Save and send me a test")),
     "sms": Page(gettext_lazy("SMS"), setup_forms.SmsForm, _connect_gateway),
     "voice": Page(gettext_lazy("Automatic calls"), setup_forms.VoiceForm, _offer_test_call),

@@ -4,19 +4,22 @@ Retention periods and third parties are read from the code and the settings, so 
 """
 
 from datetime import date
+from operator import attrgetter
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
 
-from boucle.foundation.core.shortcuts import LOOPBACK_HOSTS
+from boucle.foundation.core.shortcuts import LOOPBACK_HOSTS, or_404
 from boucle.foundation.personal_data import registry
+from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.basemap import photos, tile_source
+from boucle.foundation.territories.queries import profiles
 from boucle.site.registry.accessibility import get_conformity
 from boucle.site.views import pages
 
-ACCESSIBILITY_DECLARED = date(2026, 12, 18)
+ACCESSIBILITY_TESTED = date(2026, 12, 18)  # stands for the statement's date until the town gives its own
 LOCAL_HOSTS = {"", *LOOPBACK_HOSTS}
 
 
@@ -27,15 +30,38 @@ def privacy_notice(request: HttpRequest) -> HttpResponse:
 
 
 @require_safe
+def short_notice(request: HttpRequest, key: str) -> HttpResponse:
+    """Show what one form does with the details that it asks for."""
+    activities = or_404([each for each in registry.ACTIVITIES[::-1] if each.form == key] or None)
+    notice = profiles.get_legal_notice(layout.find_visitor_commune(request))
+    return pages.render_static_page(request, "site/data_rights/notice.html", {"activities": activities, **notice})
+
+
+@require_safe
 def accessibility_statement(request: HttpRequest) -> HttpResponse:
     """Show the accessibility statement."""
-    context = {"declared": ACCESSIBILITY_DECLARED, "conformity": get_conformity()}
+    own_date = _read_date(str(settings.BOUCLE["ACCESSIBILITY_DATE"]))
+    context = {
+        "declared": own_date or ACCESSIBILITY_TESTED,
+        "has_own_date": bool(own_date),
+        "conformity": get_conformity(),
+        "multi_year_plan": settings.BOUCLE["ACCESSIBILITY_PLAN"],
+        "action_plan": settings.BOUCLE["ACCESSIBILITY_ACTIONS"],
+    }
     return pages.render_text_page(request, "accessibility", _("Accessibility"), **context)
+
+
+def _read_date(text: str) -> date | None:
+    try:
+        return date.fromisoformat(text)
+    except ValueError:
+        return None
 
 
 def build_privacy_context() -> dict[str, object]:
     return {
-        "activities": registry.ACTIVITIES[::-1],  # residents' before the technical ones
+        "activities": sorted(registry.ACTIVITIES, key=attrgetter("has_health_data"))[::-1],  # the technical ones last
+        "hosting": settings.BOUCLE["HOSTING"],
         "third_parties": _get_third_parties(),
     }
 

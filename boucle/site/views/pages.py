@@ -40,7 +40,7 @@ REASON_EXPLANATIONS = {
 }
 
 
-def _render_static_page(request: HttpRequest, template: str, context: dict[str, object]) -> HttpResponse:
+def render_static_page(request: HttpRequest, template: str, context: dict[str, object]) -> HttpResponse:
     place = layout.find_visitor_commune(request) or queries.get_only_territory()
     layout.set_page_context(request, place, None)
     return page_cache.mark_public(render(request, template, context), place)
@@ -50,7 +50,7 @@ def render_text_page(request: HttpRequest, name: str, title: object, **context: 
     language = "en" if get_language_code() == "en" else "fr"
     context |= {"title": title, "text": f"site/texts/{name}.{language}.html"}
     context |= {"source": settings.BOUCLE["SOURCE"], **profiles.get_legal_notice(layout.find_visitor_commune(request))}
-    return _render_static_page(request, "site/text.html", context)
+    return render_static_page(request, "site/text.html", context)
 
 
 @require_safe
@@ -68,7 +68,7 @@ def about(request: HttpRequest) -> HttpResponse:
 def charter(request: HttpRequest) -> HttpResponse:
     """Show the moderation charter and the reasons for rejection."""
     reasons = [{"label": reason.label, "meaning": REASON_EXPLANATIONS[reason]} for reason in Reason]
-    return _render_static_page(
+    return render_static_page(
         request, "site/charter.html", {"title": _("How listings are reviewed"), "reasons": reasons}
     )
 
@@ -76,7 +76,7 @@ def charter(request: HttpRequest) -> HttpResponse:
 @require_safe
 def guide_list(request: HttpRequest) -> HttpResponse:
     """List the user guides."""
-    return _render_static_page(request, "site/guides.html", {"title": _("User guide")})
+    return render_static_page(request, "site/guides.html", {"title": _("User guide")})
 
 
 @require_safe

@@ -9,7 +9,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, ids
-from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.server.actions.settings import save_settings
 from boucle.foundation.server.queries import stored_settings
 from boucle.standby.models import Laptop, RestorePoint, StandbyError
@@ -48,7 +48,7 @@ def redeem_pairing_code(*, code: str) -> Laptop:
 
 
 def revoke_laptop() -> None:
-    endings.revoke(Laptop.objects.filter(paired_at__isnull=False, revoked_at=None))
+    columns.revoke(Laptop.objects.filter(paired_at__isnull=False, revoked_at=None))
 
 
 def record_call(*, laptop: Laptop, is_in_use: bool, is_ahead: bool) -> None:

@@ -1,6 +1,7 @@
 """Single sign-on against a provider on loopback that enforces ProConnect's documented rules."""
 
 import html
+import json
 import re
 import threading
 import time
@@ -46,19 +47,20 @@ def build_provider(state):
     def authorize():
         args = flask.request.args
         if (
-            set(args) != PARAMETERS
+            set(args) - {"claims"} != PARAMETERS
             or set(args["scope"].split()) - SCOPES
             or min(map(len, (args["state"], args["nonce"]))) < 32
         ):
             return "Y000400", 400
         state.nonce = state.nonce or args["nonce"]
+        state.asked = json.loads(args.get("claims", "{}")).get("id_token", {})
         return flask.redirect(f"{args['redirect_uri']}?{urlencode({'code': 'code', 'state': args['state']})}")
 
     @app.post("/api/v2/token")
     def token():
         if flask.request.form.get("client_secret") != SECRET or "code_verifier" in flask.request.form:
             return {"error": "invalid_client"}, 401
-        state.id_token = sign(nonce=state.nonce)
+        state.id_token = sign(nonce=state.nonce, **dict.fromkeys(state.asked, state.acr))
         return {"access_token": "access", "token_type": "Bearer", "id_token": state.id_token}
 
     @app.get("/api/v2/userinfo")
@@ -77,6 +79,7 @@ def build_provider(state):
 @pytest.fixture
 def provider(settings, monkeypatch, bron):
     state = SimpleNamespace(algorithm="RS256", secret=SECRET, nonce="", email="agente@bron.example", sub="agent-1")
+    state.acr = "eidas1"
     server = make_server("127.0.0.1", 0, build_provider(state))
     state.issuer, state.user = (
         f"http://127.0.0.1:{server.server_port}/api/v2",
@@ -121,3 +124,11 @@ def test_tokens_of_another_sign_in_or_signer_are_rejected(provider, client, faul
 def test_proconnect_is_recognised_by_its_domain(monkeypatch):
     monkeypatch.setenv("BOUCLE_OIDC_ISSUER", "https://auth.agentconnect.gouv.fr/api/v2")
     assert environment.build_oidc_providers()["openid_connect"]["APPS"][0]["name"] == "ProConnect"
+
+
+@pytest.mark.parametrize(("acr", "status"), [("eidas1-mfa", 200), ("eidas2", 200), ("eidas1", 403)])
+def test_the_providers_own_second_factor_counts(provider, client, settings, acr, status):
+    settings.BOUCLE = settings.BOUCLE | {"REQUIRE_SECOND_FACTOR": True}
+    provider.acr = acr
+    visit_provider(client, "/account/oidc/sso/login/")
+    assert client.get("/moderation/").status_code == status

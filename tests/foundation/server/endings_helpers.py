@@ -12,5 +12,5 @@ def undo_and_replay(act):
         act()
         ended = list(Ending.objects.all())
         transaction.set_rollback(True)
-    assert endings.replay(ended) == []
+    assert endings.replay(ended).failed == []
     return str([each.content for each in ended])

@@ -72,6 +72,13 @@ def credentials():
     )
 
 
+def lost_phone():
+    place = Territory.objects.get(name="Feyzin")
+    member = accounts.referent(place)
+    TOTP.activate(member, answers.TOTP_SECRET)
+    yield Walk(accounts.coordinator(place), [reverse("accounts:scope", args=[member.scopes.get().pk])])
+
+
 def village():
     """The coordinator of a commune that the group hosts, and that is not in crisis."""
     place = groups.village(Territory.objects.get(slug="millery-69").code).place
@@ -79,4 +86,4 @@ def village():
     yield Walk(accounts.coordinator(place), [reverse(name, args=[place.slug]) for name in names])
 
 
-PARTS = (technician, administrator, lesser_rights, invitation, credentials, village)
+PARTS = (technician, administrator, lesser_rights, invitation, credentials, lost_phone, village)

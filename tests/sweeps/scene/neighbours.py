@@ -7,6 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.commons.moderation.actions import review
+from boucle.commons.moderation.views.dashboard import ALL_SITUATIONS
 from boucle.during.initiatives.actions import proposals
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.circles import actions as circles_actions
@@ -21,6 +22,7 @@ from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.messages.enums import Frequency
+from boucle.foundation.territories.models import Territory
 from tests import html_forms
 from tests.factories import accounts, initiatives, mutual_aid
 from tests.sweeps import inboxes
@@ -55,7 +57,7 @@ def circle():
 
 
 def calls_outside_a_crisis():
-    town = mutual_aid.place()
+    town = Territory.objects.get(name="Feyzin")
     user = accounts.coordinator(town)
     register_actions.import_people(
         territory=town, user=user, people=[ListedPerson("Odile Vasseur", phones=("0400000007",))]
@@ -83,7 +85,7 @@ def listings():
     )
     urls = [reverse("initiatives:fiche", args=[published.reference]), review.build_confirmation_path(published)]
     yield Walk(None, urls + inbox.list_links())
-    yield Walk(user, [reverse("moderation:dashboard", args=[place.slug])])
+    yield Walk(user, [reverse("moderation:dashboard", args=[place.slug], query={"situation": ALL_SITUATIONS})])
 
 
 def call_for_interest():

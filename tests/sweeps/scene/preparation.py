@@ -127,7 +127,10 @@ def articles():
     enquiries_actions.submit_enquiry(
         article=lead, key=uuid4(), name="Awa", email="awa@boucle.example", message="Parlons-en."
     )
-    yield Walk(accounts.coordinator(lead.contribution.territory), [Enquiry.objects.latest("pk").path])
+    yield Walk(
+        accounts.coordinator(lead.contribution.territory),
+        [Enquiry.objects.latest("pk").path, reverse("library:sheet", args=[reference])],
+    )
     notebook = notebooks_actions.create_notebook(territory=place, user=user, title="Avec les enfants")
     yield Walk(user, [reverse("library:add_to_notebook", args=[notebook.slug], query={"reference": reference})])
 

@@ -6,6 +6,7 @@ from boucle.before.plans import rules
 from boucle.before.plans.models import Attachment, Plan
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.personal_data.actions import columns
 
 UNCONFIRMED_RETENTION = timedelta(days=1)
 
@@ -22,7 +23,7 @@ def add_attachment(*, plan: Plan | None, user: User, name: str, content: bytes) 
 
 def delete_attachment(*, plan: Plan, user: User, number: int) -> None:
     rules.check_manage(plan, user)
-    plan.attachments.filter(pk=number).delete()
+    columns.delete(plan.attachments.filter(pk=number))
 
 
 def purge_unconfirmed_uploads() -> int:

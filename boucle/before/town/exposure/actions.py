@@ -11,6 +11,7 @@ from boucle.before.town.exposure import queries
 from boucle.before.town.models import Disaster, HazardZone
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
+from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.territories.actions import bump_revisions
 from boucle.foundation.territories.models import Territory
 
@@ -35,6 +36,8 @@ def save_zone(
 @transaction.atomic
 def update_zone(*, zone: HazardZone, user: User, **fields: Any) -> None:
     accounts_rules.check_coordinate(user, zone.town_id)
+    if zone.is_public and not fields.get("is_public", True):
+        columns.overwrite(zone, is_public=False)
     HazardZone.objects.filter(pk=zone.pk).update(**fields)
     bump_revisions(territory_ids=[zone.town_id])
 
@@ -42,6 +45,7 @@ def update_zone(*, zone: HazardZone, user: User, **fields: Any) -> None:
 @transaction.atomic
 def delete_zone(*, zone: HazardZone, user: User) -> None:
     accounts_rules.check_coordinate(user, zone.town_id)
+    columns.overwrite(HazardZone.objects.filter(pk=zone.pk, is_public=True), is_public=False)  # should it come back
     zone.delete()
     bump_revisions(territory_ids=[zone.town_id])
 

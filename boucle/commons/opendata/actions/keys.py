@@ -10,7 +10,7 @@ from boucle.commons.opendata.models import ApiCall, ApiKey
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, fast_select, ids, text
 from boucle.foundation.core.columns import fit
-from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.territories.models import Territory
 
 PREFIX = "boucle_"  # recognisable by secret scanners
@@ -44,7 +44,7 @@ def create_key(*, name: str, territory: Territory | None = None, per_hour: int =
 
 def revoke_key(*, name: str) -> None:
     """Revoke an API key. Raises ImportRefusedError if no active key has this name."""
-    if not endings.revoke(ApiKey.objects.filter(name=name, revoked_at__isnull=True)):
+    if not columns.revoke(ApiKey.objects.filter(name=name, revoked_at__isnull=True)):
         raise rules.ImportRefusedError(_("No key is called “%(name)s”.") % {"name": name})
 
 

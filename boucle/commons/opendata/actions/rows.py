@@ -15,7 +15,7 @@ from boucle.commons.imports import sheets
 from boucle.commons.opendata.actions import contacts
 from boucle.commons.opendata.actions.doubts import RowChecker
 from boucle.commons.opendata.actions.fiches import FicheWriter, RowResult
-from boucle.commons.opendata.engine import cells, checks, drafts, mapping, privacy, schedules, synonyms
+from boucle.commons.opendata.engine import ages, cells, checks, drafts, mapping, privacy, schedules, synonyms
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
@@ -326,6 +326,8 @@ class RowImporter:
                         _("%(field)s: “%(cell)s” is added to the description.")
                         % {"field": label, "cell": truncate(cell)}
                     )
+                    if not matched and ages.mentions_age(cell):
+                        notes.append(_("No age was read, so the listing shows for children of every age."))
                 else:
                     notes += [_format_dropped_note(label, part) for part in unmatched]
         return data

@@ -15,7 +15,7 @@ from boucle.foundation.core import text as core_text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.actions import columns, endings
 from boucle.foundation.territories.models import Territory
 
 CODE_LENGTH = 6  # characters: a billion codes, too many to guess
@@ -104,8 +104,7 @@ def leave_circle(*, member: Member) -> None:
 def remove_member(*, member: Member, by: Member) -> None:
     """Remove a member. Joining the circle then needs approval, because the removed member still knows the code."""
     _check_moderator(member, by)
-    Circle.objects.filter(pk=member.circle_id).update(needs_approval=True)
-    endings.record_rows("update", member.circle, needs_approval=True)
+    columns.overwrite(member.circle, needs_approval=True)
     leave_circle(member=member)
 
 

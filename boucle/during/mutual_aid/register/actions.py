@@ -27,7 +27,7 @@ from boucle.foundation.core.person_names import Name
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.personal_data.actions import access_log, endings, suppression
+from boucle.foundation.personal_data.actions import access_log, columns, suppression
 from boucle.foundation.personal_data.enums import ImportedList
 from boucle.foundation.personal_data.suppressions import SuppressionList
 from boucle.foundation.territories.addresses import reader
@@ -120,26 +120,25 @@ def save_person(*, person: RegisteredPerson, listed: ListedPerson, user: User) -
 def remove_person(*, person: RegisteredPerson, user: User) -> None:
     """Delete an entry, and keep its person out of imports. Raise NotAllowedError if calls to them are under way."""
     listed = to_listed_person(person)
-    endings.record_rows("delete", person.contact)
-    _delete_person(person, user)
+    _prepare_removal(person, user)
+    columns.delete(person.contact)
     suppressed = SuppressionList(ImportedList.REGISTER)
     digests = suppressed.list_digests(listed.name, ", ".join(listed.phones), address=listed.address)
-    endings.record("suppression", digests=digests)
     suppression.suppress(digests)
 
 
-def _delete_person(person: RegisteredPerson, user: User) -> None:
+def _prepare_removal(person: RegisteredPerson, user: User) -> None:
     if Callee.objects.filter(OPEN_CALLEE, contact=person.contact).exists():
         raise NotAllowedError(_("A campaign has still to reach this person: record the outcome there first."))
     log_access(territory=person.territory, user=user, action=Access.REMOVE, contacts=[person.contact])
-    person.contact.delete()
 
 
 @transaction.atomic
 def remove_people(ids: Sequence[int], *, territory: Territory, user: User) -> None:
     """Undo the import of all these entries, or of none."""
     for person in RegisteredPerson.objects.filter(territory=territory, pk__in=ids).select_related("contact"):
-        _delete_person(person, user)
+        _prepare_removal(person, user)
+        person.contact.delete()
 
 
 def log_access(*, territory: Territory, user: User | None, action: Access, contacts: Iterable[Contact]) -> None:

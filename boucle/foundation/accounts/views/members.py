@@ -34,6 +34,7 @@ def member_list(request: MemberRequest) -> HttpResponse:
         "invitations": queries.list_pending_invitations(user, place),
         "outsiders": queries.list_outsiders(user, place),
         "today": clock.today(),
+        "protected": set(queries.select_with_second_factor().values_list("pk", flat=True)),
     }
     return render(request, "accounts/people.html", context)
 
@@ -66,6 +67,8 @@ def edit_scope(request: MemberRequest, number: int) -> HttpResponse:
         error_field="rights",
         template="accounts/scope.html",
         scope=scope,
+        has_factor=queries.select_with_second_factor().filter(pk=scope.user_id).exists(),
+        may_reset=rules.can_reset_factor(user, scope.user),
         may_remove=has_others and rules.can_remove_scope(user, scope),
     )
 

@@ -1,5 +1,6 @@
 """Support for ProConnect, the single sign-on of French public employees. It extends OpenID Connect."""
 
+import json
 from typing import Any
 from urllib.parse import urlencode
 
@@ -11,9 +12,12 @@ from django.conf import settings
 from django.http import HttpRequest
 from django.utils.crypto import get_random_string
 
+from boucle.foundation.accounts.views import second_factor
+
 RANDOM_LENGTH = 48  # length of `state` and `nonce`; ProConnect refuses fewer than 32 characters
 NONCE_KEY, SIGN_OUT_KEY = "proconnect_nonce", "proconnect_sign_out"  # in the session
 CLOCK_TOLERANCE_SECONDS = 60
+SECOND_FACTOR_LEVELS = ("eidas0-mfa", "eidas1-mfa", "eidas2", "eidas3")  # values of the `acr` claim
 
 
 def is_configured() -> bool:
@@ -24,6 +28,12 @@ def is_configured() -> bool:
 def add_nonce(request: HttpRequest, url: str) -> str:
     request.session[NONCE_KEY] = nonce = get_random_string(RANDOM_LENGTH)
     return f"{url}&nonce={nonce}"
+
+
+def ask_for_level(url: str) -> str:
+    """Ask how the person signed in. The level is not demanded: somebody whose employer offers none must get in."""
+    claims = json.dumps({"id_token": {"acr": {"essential": True}}})
+    return f"{url}&{urlencode({'claims': claims})}" if second_factor.is_required() else url
 
 
 def build_sign_out_url(request: HttpRequest) -> str:
@@ -47,6 +57,7 @@ class ProConnectAdapter(OpenIDConnectOAuth2Adapter):  # type: ignore[misc]  # al
         userinfo = self.fetch_userinfo(app, token.token)
         if nonce is None or claims.get("nonce") != nonce or userinfo.get("sub") != claims["sub"]:
             raise OAuth2Error("The tokens belong to another sign-in.")
+        request.session[second_factor.CHECKED_BY_PROVIDER] = claims.get("acr") in SECOND_FACTOR_LEVELS
         request.session[SIGN_OUT_KEY] = [self.openid_config["end_session_endpoint"], id_token]
         return self.get_provider().sociallogin_from_response(request, {"userinfo": userinfo, "id_token": claims})
 

@@ -86,7 +86,9 @@ def start_single_sign_on(request: HttpRequest, provider_id: str) -> HttpResponse
     """
     response: HttpResponse = openid.login(request, provider_id)
     if isinstance(response, HttpResponseRedirect) and response.url.startswith(("http://", "https://")):
-        url = proconnect.add_nonce(request, response.url) if proconnect.is_configured() else response.url
+        url = response.url
+        if proconnect.is_configured():
+            url = proconnect.ask_for_level(proconnect.add_nonce(request, url))
         return render(request, "accounts/leave.html", {"url": url})
     return response
 

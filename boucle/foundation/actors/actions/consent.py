@@ -11,6 +11,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
+from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.territories import actions as territories_actions
 
 
@@ -18,7 +19,7 @@ from boucle.foundation.territories import actions as territories_actions
 def withdraw_consent(*, contribution: Contribution, by: Principal) -> Contribution:
     """Withdraw the actor from the directory and end their pending meeting requests."""
     withdrawn = lifecycle_actions.withdraw(contribution=contribution, by=by)
-    Actor.objects.filter(pk=withdrawn.pk).update(agreed_at=None, is_shared=False)
+    columns.overwrite(Actor.objects.filter(pk=withdrawn.pk), agreed_at=None, is_shared=False)
     pending = Meeting.objects.filter(Q(asker=withdrawn.pk) | Q(asked=withdrawn.pk), answer=RequestStatus.ASKED)
     pending.update(answer=RequestStatus.ENDED, answered_at=clock.now(), words="")
     return withdrawn
@@ -41,6 +42,8 @@ def set_sharing(*, actor: Actor, is_shared: bool, by: Principal) -> Actor:
     locked = Actor.objects.select_for_update().get(pk=actor.pk)
     if is_shared and locked.agreed_at is None:
         raise NotAllowedError(_("You have left the directory: come back to it first."))
+    if locked.is_shared and not is_shared:
+        columns.overwrite(locked, is_shared=False)
     locked.is_shared = is_shared
     locked.save(update_fields=["is_shared"])
     territories_actions.bump_revision(territory_id=actor.contribution.territory_id)

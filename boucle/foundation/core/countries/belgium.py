@@ -4,7 +4,15 @@ from datetime import date
 
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.core.countries.table import Accessibility, Alerting, Country, Emergency, Licence, Link
+from boucle.foundation.core.countries.table import (
+    Accessibility,
+    Alerting,
+    Country,
+    Emergency,
+    Licence,
+    Link,
+    PrivacyLaw,
+)
 
 FLANDERS = "02000 1 20001 23 24 3 4 7"
 GERMAN_SPEAKING_COMMUNES = "63001 63012 63013 63023 63040 63048 63061 63067 63087"
@@ -23,6 +31,15 @@ BELGIUM = Country(
         Link("Unia", "https://www.unia.be/"),
     ),
     privacy_authority=Link(_("the Data Protection Authority"), "https://www.autoriteprotectiondonnees.be/"),
+    privacy_law=PrivacyLaw(
+        assessment=_("See also the Data Protection Authority’s list of processing (decision 01/2019)."),
+        health=_(
+            "The public interest rests on the law of 15 May 2007 and the royal decree of 22 May 2019: have this "
+            "checked. Article 9 of the law of 30 July 2018 asks for the list of the categories of people who have "
+            "access, and binds them to confidentiality."
+        ),
+        breach=_("Use the portal of the Data Protection Authority, in a national language. It does not take emails."),
+    ),
     emergency=Emergency(
         sentences=(
             _("Call <b>112</b>; the police: <b>101</b>."),

@@ -4,7 +4,7 @@ from datetime import date
 
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.core.countries.table import Accessibility, Alerting, Country, Emergency, Link
+from boucle.foundation.core.countries.table import Accessibility, Alerting, Country, Emergency, Link, PrivacyLaw
 
 FRANCE = Country(
     code="FR",
@@ -16,6 +16,15 @@ FRANCE = Country(
         ),
     ),
     privacy_authority=Link(_("the CNIL"), "https://www.cnil.fr/fr/plaintes"),
+    privacy_law=PrivacyLaw(
+        assessment=_("See the CNIL’s guidelines and its list of processing (decisions 2018-326 and 2018-327)."),
+        health=_(
+            "The public interest rests on articles L. 731-3 of the Code de la sécurité intérieure and L. 121-6-1 of "
+            "the Code de l’action sociale et des familles. Have this checked, and whether the host must be certified "
+            "for health data (HDS)."
+        ),
+        breach=_("Use the CNIL’s online service, notifications.cnil.fr."),
+    ),
     emergency=Emergency(
         sentences=(
             _("Call <b>15</b>, <b>18</b> or <b>112</b>."),

@@ -45,6 +45,14 @@ class Accessibility(NamedTuple):
     recourse: Link | None = None
 
 
+class PrivacyLaw(NamedTuple):
+    """What national law and guidance add to the GDPR, for the data protection officer's file."""
+
+    assessment: Text = ""
+    health: Text = _("Name the national law that allows it to be processed.")
+    breach: Text = ""
+
+
 class Country(NamedTuple):
     code: str = ""
     time_zone: str = "Europe/Paris"
@@ -55,6 +63,7 @@ class Country(NamedTuple):
     )
     accessibility: Accessibility = Accessibility()
     privacy_authority: Link | None = None
+    privacy_law: PrivacyLaw = PrivacyLaw()
     emergency: Emergency = Emergency()
     alerting: Alerting = Alerting()
     official_sites: tuple[Link, ...] = ()

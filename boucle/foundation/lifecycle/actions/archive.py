@@ -6,13 +6,15 @@
 from datetime import datetime
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
-from boucle.foundation.lifecycle import registry, rules
+from boucle.foundation.lifecycle import registry, rules, transitions
 from boucle.foundation.lifecycle.actions import decide, record, routing
 from boucle.foundation.lifecycle.actions.relate import create_link
 from boucle.foundation.lifecycle.enums import LinkType, Reason, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.personal_data.actions import endings
 
 
 @transaction.atomic
@@ -40,11 +42,29 @@ def unpublish(
     seen: int | None,
 ) -> Contribution:
     locked = record.lock(contribution, seen=seen)
-    rules.check_move(locked, verb, by)
+    move, role = rules.check_move(locked, verb, by)
+    if role != Role.SYSTEM:  # what expires or closes by itself will do so again
+        endings.record_rows("unpublish", locked, verb=verb, role=role, reason=reason)
+    _take_down(locked, move, by, role=role, reason=reason, note=note)
+    return locked
+
+
+def replay_unpublish(rows: QuerySet[Contribution], *, verb: str, role: str, reason: str) -> bool:
+    """Unpublish again, in a restored database."""
+    moves = [(row, transitions.find_move(Verb(verb), State(row.state))) for row in rows]
+    note = _("Done again after a backup was restored.")
+    for row, move in moves:
+        if move:
+            _take_down(record.lock(row), move, rules.SYSTEM, role=Role(role), reason=reason, note=note)
+    return any(move for _row, move in moves)
+
+
+def _take_down(
+    locked: Contribution, move: transitions.Move, by: rules.Principal, *, role: Role, reason: str, note: str
+) -> None:
     decide.clear_pending_revision(locked)
     record.clear_assignment(locked)
-    record.apply_move(locked, verb, by, reason=reason, note=note)
-    return locked
+    record.record_transition(locked, verb=move.verb, target=move.target, role=role, by=by, reason=reason, note=note)
 
 
 @transaction.atomic

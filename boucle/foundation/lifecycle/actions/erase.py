@@ -20,9 +20,14 @@ def erase(*, contribution: Contribution, by: rules.Principal) -> None:
     locked = record.lock(contribution)
     if not rules.is_author(locked, by):
         raise rules.ForbiddenError(rules.get_out_of_scope_message())
+    endings.record_rows("contribution", locked)
+    _erase(locked, by)
+
+
+@endings.unrecorded()
+def _erase(locked: Contribution, by: rules.Principal) -> None:
     if transitions.find_move(Verb.WITHDRAW, State(locked.state)) and locked.merged_into_id is None:
         locked = withdraw(contribution=locked, by=by)
-    endings.record_rows("contribution", locked)
     registry.get_kind(locked.kind).before_erase(locked)
     _delete_kind_rows(locked)
     columns.blank(locked.transitions.all())

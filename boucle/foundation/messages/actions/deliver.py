@@ -151,8 +151,9 @@ def _render(email: OutgoingEmail, context: dict[str, object]) -> tuple[str, str]
     """A subject shows on a locked screen, so it never quotes a text that is not meant to be published."""
     template = f"messages/mail/{email.template}.txt"
     subject, body = engine.split_subject(render_to_string(template, context))
-    if context.get("is_private") or context.get("is_silent"):
-        subject, _body = engine.split_subject(render_to_string(template, {**context, "title": _("private message")}))
+    if context.get("is_private") or context.get("is_silent") or context.get("neutral_title"):
+        title = context.get("neutral_title") or _("private message")
+        subject, _body = engine.split_subject(render_to_string(template, {**context, "title": title}))
     return subject, body
 
 

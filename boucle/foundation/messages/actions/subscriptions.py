@@ -15,7 +15,7 @@ from boucle.foundation.messages import queries, registry
 from boucle.foundation.messages.actions.enqueue import build_contribution_context, enqueue_email
 from boucle.foundation.messages.enums import Frequency, Template
 from boucle.foundation.messages.models import Subscription
-from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
@@ -111,7 +111,7 @@ def _renew_contact_retention(subscription: Subscription) -> None:
 @transaction.atomic
 def unsubscribe(*, subscription: Subscription) -> None:
     """Delete the subscriber's contact, which also deletes the subscription and its emails."""
-    endings.delete(Contact.objects.filter(pk=subscription.contact_id))
+    columns.delete(Contact.objects.filter(pk=subscription.contact_id))
 
 
 @transaction.atomic

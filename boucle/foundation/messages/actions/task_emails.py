@@ -83,6 +83,8 @@ def _notify(task: Task, to: User | Contact, key: str, text: str, extra: dict[str
         "private_path": path,
         **extra,
     }
+    if task.situation is not None and task.origin_id is None:  # unlike a plan's action, it may quote a resident
+        once["neutral_title"] = task.situation.name
     running = Situation.objects.running().filter(territory=task.territory_id)
     if text and task.situation is not None and running.exclude(pk=task.situation.pk).exists():
         text = f"{task.situation.name}. {text}"

@@ -1,12 +1,15 @@
 """Record what was ended, so that restoring an older backup ends it again. Rows and numbers are named by keyed hashes.
 
-Record only what somebody chose to end. A purge runs again by itself, and any other deletion may be the very mistake
+Features do not call this module: the shared steps do, those of `columns` and those that unpublish or end an access.
+A purge records nothing, since it runs again by itself. Nor does an ordinary deletion, which may be the very mistake
 that the restore repairs.
 """
 
 import logging
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Iterator
+from contextlib import contextmanager
 from contextvars import ContextVar
+from dataclasses import dataclass, field
 from typing import Any
 
 from django.db import transaction
@@ -14,7 +17,7 @@ from django.db.models import Model
 from django.utils.crypto import salted_hmac
 
 from boucle.foundation.core import clock, stored_labels
-from boucle.foundation.personal_data.models import Ending
+from boucle.foundation.personal_data.models import Ending, PendingErasure
 from boucle.foundation.personal_data.registry import Rows, select_all
 
 logger = logging.getLogger("boucle.copies")
@@ -22,50 +25,65 @@ DIGEST_LENGTH = 24
 # After a restore, a new row can get the id of a lost one. The first of these columns that it has tells them apart.
 STAMPS = ("uid", "form_key", "created_at", "joined_at", "invited_at", "consent_at")
 
-# By kind, the function that takes an ending's content. `boucle.site.replays` fills it.
+# By kind, the function that takes an ending's content. It returns False if it applied nothing.
+# `boucle.site.replays` fills it.
 REPLAYS: dict[str, Callable[..., object]] = {}
 _scans: ContextVar[dict[str, Any] | None] = ContextVar("scans", default=None)  # set during a replay
+_is_recording: ContextVar[bool] = ContextVar("is_recording", default=True)
+
+
+@dataclass
+class Report:
+    applied: int = 0
+    waiting: int = 0  # erasures that had not finished, and still wait
+    failed: list[Ending] = field(default_factory=list)
+
+
+def is_recording() -> bool:
+    return _is_recording.get()
+
+
+@contextmanager
+def unrecorded() -> Iterator[None]:
+    """For a purge, a replay, and the parts of a step that is recorded as a whole."""
+    token = _is_recording.set(False)
+    try:
+        yield
+    finally:
+        _is_recording.reset(token)
 
 
 def record(kind: str, **content: Any) -> None:
-    if _scans.get() is None:
+    if is_recording():
         Ending.objects.create(kind=kind, content=content, at=clock.now())
 
 
 def record_rows(kind: str, rows: Rows | Model, **content: Any) -> None:
     """Call it before the rows change. Its replay gets them as its first argument."""
+    if not is_recording():
+        return
     if isinstance(rows, Model):
         rows = select_all(stored_labels.get_label(rows)).filter(pk=rows.pk)
     if digests := list(hash_rows(rows)):
         record(kind, model=stored_labels.get_label(rows.model), digests=digests, **content)
 
 
-def delete(rows: Rows) -> None:
-    """Delete rows for good."""
-    record_rows("delete", rows)
-    rows.delete()
-
-
-def revoke(rows: Rows) -> int:
-    """Set `revoked_at`, for good."""
-    record_rows("update", rows, revoked_at=clock.now().isoformat())
-    return rows.update(revoked_at=clock.now())
-
-
-def replay(endings: Iterable[Ending]) -> list[Ending]:
-    """Apply and store those that this database lacks, oldest first. Return those that could not be applied."""
+def replay(endings: Iterable[Ending]) -> Report:
+    """Apply and store those that this database lacks, oldest first."""
     known = set(Ending.objects.values_list("uid", flat=True))
-    failed = []
+    already_waiting = list(PendingErasure.objects.values_list("pk", flat=True))
+    report = Report()
     token = _scans.set({})
     for ending in sorted((each for each in endings if each.uid not in known), key=lambda each: (each.at, each.uid)):
         try:
-            with transaction.atomic():
-                _apply(ending)
+            with transaction.atomic(), unrecorded():
+                report.applied += _apply(ending)
         except Exception:  # the site must come back all the same, and staff are told what to check
             logger.warning("ending not replayed", exc_info=True)
-            failed.append(ending)
+            report.failed.append(ending)
     _scans.reset(token)
-    return failed
+    report.waiting = PendingErasure.objects.exclude(pk__in=already_waiting).count()
+    return report
 
 
 def compute_digest(text: str) -> str:
@@ -95,8 +113,10 @@ def scan_once(name: str, scan: Callable[[], dict[str, Any]]) -> dict[str, Any]:
     return found
 
 
-def _apply(ending: Ending) -> None:
+def _apply(ending: Ending) -> bool:
+    """Return whether it applied: its rows may be newer than the backup."""
     content = dict(ending.content)
     rows = [select_rows(content.pop("model"), content.pop("digests"))] if "model" in content else []
-    REPLAYS[ending.kind](*rows, **content)
+    is_applied = all(each.exists() for each in rows) and REPLAYS[ending.kind](*rows, **content) is not False
     Ending.objects.create(uid=ending.uid, kind=ending.kind, content=ending.content, at=ending.at)
+    return is_applied

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import timedelta
 from typing import Any
 
@@ -11,8 +11,7 @@ from django.db import transaction
 
 from boucle.foundation.core import clock, phones, stored_labels
 from boucle.foundation.core.identity import Identity
-from boucle.foundation.core.text import fold
-from boucle.foundation.personal_data import engine, patterns, queries, registry
+from boucle.foundation.personal_data import elsewhere, engine, patterns, queries, registry
 from boucle.foundation.personal_data.actions import access_log, columns, endings, suppression
 from boucle.foundation.personal_data.enums import Operation
 from boucle.foundation.personal_data.models import Access, PendingErasure
@@ -21,7 +20,6 @@ from boucle.foundation.personal_data.suppressions import SuppressionList
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory, Within
 
-MAX_PHRASE_WORDS = 12  # of a masked name, number or address
 LOG_RETENTION = timedelta(days=3 * 365)
 BATCH_SIZE = 50  # records per transaction, so that a purge never keeps a call for help waiting
 
@@ -47,9 +45,9 @@ def erase_person(*, territory: Territory, user: Any, found: queries.Findings, ke
         user=user,
         defaults={"watched": watched, "terms": _build_stored_terms(found, chosen), "at": clock.now()},
     )
-    _record_ending(territory, chosen, found.terms)
     erased = _advance(pending)
     if pending.keys:
+        _record_ending("erasure", pending, pending.keys, unticked=_hash_keys(pending.terms["unticked"]))
         log_access(territory=territory, user=user, operation=Operation.DELAY, count=len(pending.keys))
     return Outcome(erased, len(pending.keys))
 
@@ -62,6 +60,7 @@ def finish_pending() -> int:
     return count
 
 
+@endings.unrecorded()
 def purge_expired() -> int:
     """Erase every role's expired records, after masking their people in the archives of their crisis."""
     due = [
@@ -79,6 +78,7 @@ def purge_expired() -> int:
     return count
 
 
+@endings.unrecorded()
 def erase_territory(*, territory: Territory, tables: Iterable[registry.Rows], spared_contacts: registry.Rows) -> int:
     """Erase everybody on file in a territory, then blank all the free text of `tables`, which are its rows.
 
@@ -133,15 +133,20 @@ def _advance(pending: PendingErasure) -> int:
     kept = queries.find_kept(pending.keys)
     ready = [key for key in pending.keys if key not in holds and key not in kept]
     if ready:
+        _record_ending("erased", pending, ready)
         _erase(ready, engine.Terms(**pending.terms["masked"]))
         territories_actions.bump_revision(territory_id=pending.territory_id)
         log_access(territory=pending.territory, user=pending.user, operation=Operation.ERASE, count=len(ready))
-    pending.keys = [key for key in pending.keys if key in holds]
+    _strike_off(pending, [key for key in pending.keys if key not in holds])
+    return len(ready)
+
+
+def _strike_off(pending: PendingErasure, keys: Collection[str]) -> None:
+    pending.keys = [key for key in pending.keys if key not in keys]
     if pending.keys:
         pending.save(update_fields=["keys"])
     else:
         pending.delete()
-    return len(ready)
 
 
 def _must_wait(pending: PendingErasure) -> bool:
@@ -153,17 +158,18 @@ def _must_wait(pending: PendingErasure) -> bool:
 
 
 def _add_newer(pending: PendingErasure) -> None:
-    """Add the person's records, and the texts about them, that were written while the erasure waited."""
+    """Add what was written about the person while the erasure waited, and what other rooms hold of their case."""
     own = engine.Terms(**pending.terms["own"])
     found = queries.list_archive_mentions(pending.territory, own)
     if pending.watched:  # a replay does not know what was left unticked
         found += queries.list_other_records(pending.territory, pending.keys)
+    found += [key for keys in elsewhere.find(pending.territory, pending.keys).values() for key in keys]
     if newer := sorted(set(found) - {*pending.keys, *pending.terms["unticked"]}):
-        _record_ending(pending.territory, newer, own)
         pending.keys += newer
         pending.save(update_fields=["keys"])
 
 
+@endings.unrecorded()
 def _erase(keys: Sequence[str], terms: engine.Terms) -> None:
     for source, rows in queries.select_by_keys(keys):
         if isinstance(source, Role):
@@ -202,6 +208,7 @@ def _erase_records(role: Role, rows: registry.Rows) -> int:
     return len(ids)
 
 
+@endings.unrecorded()
 def mask_in_archives(due: Sequence[tuple[Role, registry.Rows]]) -> None:
     people: dict[Any, list[engine.Details]] = defaultdict(list)
     for role, rows in due:
@@ -226,52 +233,53 @@ def mask_in_archives(due: Sequence[tuple[Role, registry.Rows]]) -> None:
             columns.mask(queries.exclude_held(table, registry.select_all(table.model).filter(**lookup)), terms.mask)
 
 
-def _record_ending(territory: Territory, keys: Sequence[str], terms: engine.Terms) -> None:
-    rows = {}
+def _record_ending(kind: str, pending: PendingErasure, keys: Sequence[str], **more: Any) -> None:
+    terms = engine.Terms(**pending.terms["masked"])
     masked: set[str] = set()
     for source, found in queries.select_by_keys(keys):
-        rows[source.key] = list(endings.hash_rows(found))
-        for text in _list_texts(source, found):
-            masked.update(" ".join(_list_words(text[start:end])) for start, end in terms.find(text))
-    endings.record("erasure", territory=territory.pk, rows=rows, masked=list(map(endings.compute_digest, masked)))
+        for text in queries.list_texts(source, found):
+            masked.update(engine.to_phrase(text[start:end]) for start, end in terms.find(text))
+    digests = sorted(map(endings.compute_digest, masked))
+    endings.record(kind, territory=pending.territory_id, rows=_hash_keys(keys), masked=digests, **more)
 
 
-def replay_erasure(*, territory: int, rows: dict[str, list[str]], masked: list[str]) -> None:
-    """Erase again, in a restored database. The words to mask are recognised by their hashes."""
+def _hash_keys(keys: Sequence[str]) -> dict[str, list[str]]:
+    return {source.key: list(endings.hash_rows(found)) for source, found in queries.select_by_keys(keys)}
+
+
+def replay_finished(*, territory: int, rows: dict[str, list[str]], masked: list[str]) -> bool:
+    """Erase again at once: whatever seems to hold these rows in the restored database had ended."""
+    keys = _recognise_keys(rows)
+    _erase(keys, _recognise_terms(keys, masked))
+    for pending in PendingErasure.objects.filter(territory=territory):
+        _strike_off(pending, keys)
+    return bool(keys)
+
+
+def replay_request(
+    *, territory: int, rows: dict[str, list[str]], masked: list[str], unticked: dict[str, list[str]] | None = None
+) -> bool:
+    """Ask again for an erasure that had to wait. Return whether it could be done at once."""
+    keys = _recognise_keys(rows)
+    if not keys:
+        return False
+    terms = _recognise_terms(keys, masked)
+    own = asdict(terms) | {"phrases": list(filter(engine.is_full_name, terms.phrases))}
+    stored = {"masked": asdict(terms), "own": own, "unticked": _recognise_keys(unticked or {})}
+    pending = PendingErasure.objects.create(territory_id=territory, keys=keys, watched=[], terms=stored, at=clock.now())
+    _advance(pending)
+    return not pending.keys
+
+
+def _recognise_keys(rows: dict[str, list[str]]) -> list[str]:
     sources: dict[str, Role | Table] = {**registry.ROLES, **registry.TABLES}
-    keys: list[str] = []
-    details: list[engine.Details] = []
-    phrases: set[str] = set()
-    for name, digests in rows.items():
-        source = sources[name]
-        found = endings.select_rows(source.model, digests)
-        keys += [f"{name}:{pk}" for pk in found.values_list("pk", flat=True)]
-        if isinstance(source, Role):
-            for country in phones.COUNTRIES:
-                details += queries.list_details(queries.load_records(source, found, country))
-        for text in _list_texts(source, found):
-            phrases.update(each for each in _iter_phrases(text) if endings.compute_digest(each) in masked)
-    if keys:
-        known = engine.build_terms(details)
-        terms = asdict(known) | {"phrases": [*known.phrases, *phrases]}
-        stored = {"masked": terms, "own": asdict(engine.Terms()), "unticked": []}
-        _advance(
-            PendingErasure.objects.create(territory_id=territory, keys=keys, watched=[], terms=stored, at=clock.now())
-        )
+    found = {name: endings.select_rows(sources[name].model, digests) for name, digests in rows.items()}
+    return [f"{name}:{pk}" for name, each in found.items() for pk in each.values_list("pk", flat=True)]
 
 
-def _list_texts(source: Role | Table, rows: registry.Rows) -> list[str]:
-    if isinstance(source, Role):
-        return []
-    return engine.list_strings([list(each) for each in rows.values_list(*source.text.split())])
-
-
-def _list_words(text: str) -> list[str]:
-    return [fold(each) for each in engine.WORD.findall(text)]
-
-
-def _iter_phrases(text: str) -> Iterator[str]:
-    words = _list_words(text)
-    for start in range(len(words)):
-        for length in range(1, MAX_PHRASE_WORDS + 1):
-            yield " ".join(words[start : start + length])
+def _recognise_terms(keys: Sequence[str], masked: list[str]) -> engine.Terms:
+    """The journal holds no name: the restored records give theirs, and other words are known by their hash."""
+    records = [each for country in phones.COUNTRIES for each in queries.load_by_keys(keys, country)]
+    known = engine.build_terms(queries.list_details(records))
+    texts = [text for source, rows in queries.select_by_keys(keys) for text in queries.list_texts(source, rows)]
+    return replace(known, phrases=[*known.phrases, *columns.recognise_phrases(texts, set(masked))])

@@ -57,6 +57,7 @@ class RestoreResult:
     unchecked_since: datetime | None = None  # what was ended after this may have come back
     unset_folders: tuple[str, ...] = ()  # the folder settings that the former server had, and this one lacks
     replayed: int = 0  # how many endings were applied again
+    waiting: int = 0  # how many erasures had not finished, and still wait
 
 
 def restore_backup(
@@ -78,7 +79,7 @@ def restore_backup(
         with _replace_data(folder, manifest, on_progress):
             restores.mark_restored(made_at=made_at)
             events.restoring.send(sender=None, made_at=made_at, has_laptop=has_laptop)
-            unchecked_since = _replay_endings(folder, ended, known_until)
+            report, unchecked_since = _replay_endings(folder, ended, known_until)
             open_items_actions.rebuild()
         key = restore_secret_key(folder / archive.KEY_FILE)
         _restore_settings(folder / archive.SETTINGS_FILE, is_new_server=key != "same")
@@ -88,9 +89,9 @@ def restore_backup(
     on_progress(_("5/5 Checking the histories…"))
     contributions = Contribution.objects.all()
     broken = [reference for reference, _ in lifecycle_queries.iter_broken_histories(contributions)]
-    replayed = Ending.objects.count() - manifest["rows"].get(Ending._meta.db_table, 0)
+    counts = report.applied, report.waiting
     return RestoreResult(
-        manifest, contributions.count(), broken, key, safety_backup, unchecked_since, unset_folders, replayed
+        manifest, contributions.count(), broken, key, safety_backup, unchecked_since, unset_folders, *counts
     )
 
 
@@ -132,16 +133,20 @@ def _replace_data(folder: Path, manifest: dict[str, Any], on_progress: progress.
         yield
 
 
-def _replay_endings(folder: Path, ended: list[Ending], known_until: datetime | None) -> datetime | None:
-    """End it all again before anybody can read the restored rows. Return the date from which staff must check."""
+def _replay_endings(
+    folder: Path, ended: list[Ending], known_until: datetime | None
+) -> tuple[endings.Report, datetime | None]:
+    """End it all again before anybody can read the restored rows. Also return the date from which to check."""
     with journal.use_key(folder / archive.KEY_FILE):
-        failed = endings.replay(ended)
-    since = min(filter(None, [known_until, state.get_unchecked_since(), *(each.at for each in failed)]), default=None)
+        report = endings.replay(ended)
+    since = min(
+        filter(None, [known_until, state.get_unchecked_since(), *(each.at for each in report.failed)]), default=None
+    )
     if since:
         StoredSetting.objects.update_or_create(
             name=stored_settings.UNCHECKED_SINCE, defaults={"value": since.isoformat()}
         )
-    return since
+    return report, since
 
 
 def _prepare_staged_database(folder: Path, manifest: dict[str, Any], on_progress: progress.Callback) -> None:

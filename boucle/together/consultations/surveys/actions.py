@@ -15,7 +15,7 @@ from boucle.foundation.core import text as core_text
 from boucle.foundation.core.text import truncate
 from boucle.foundation.lifecycle.actions import contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.privacy import detector
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
@@ -101,7 +101,7 @@ def save_interview(
     if interview.consent_at and not has_consent:
         withdraw_consent(interview=interview, user=user)
     if interview.may_quote and not fields.get("may_quote", True):
-        endings.record_rows("update", interview, may_quote=False)
+        columns.overwrite(interview, may_quote=False)
     for name, value in fields.items():
         setattr(interview, name, value)
     interview.consent_at = (interview.consent_at or clock.acted_at()) if has_consent else None
@@ -119,16 +119,15 @@ def save_interview(
 def withdraw_consent(*, interview: Interview, user: User) -> None:
     """This and deletion are the only changes that reach a published synthesis."""
     accounts_rules.check_coordinate(user, interview.site.survey.territory_id)
-    withdrawn = {"consent_at": None, "consent_proof": "", "may_quote": False}
-    endings.record_rows("update", interview, **withdrawn)
-    Interview.objects.filter(pk=interview.pk).update(**withdrawn, version=F("version") + 1)
+    row = Interview.objects.filter(pk=interview.pk)
+    columns.overwrite(row, consent_at=None, consent_proof="", may_quote=False)
+    row.update(version=F("version") + 1)
 
 
 @transaction.atomic
 def delete_interview(*, interview: Interview, user: User) -> None:
     accounts_rules.check_coordinate(user, interview.site.survey.territory_id)
-    endings.record_rows("delete", interview)
-    interview.delete()
+    columns.delete(interview)
 
 
 @transaction.atomic

@@ -20,7 +20,7 @@ from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.actions.notifier import Email, notify
-from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access
@@ -141,8 +141,7 @@ def leave(*, member: LabMember) -> None:
     """Delete the membership, and stop the emails of running consultations. Closed ones keep their figures."""
     for panellist in member.panellists.filter(consultation__closed_at=None):
         panel_actions.opt_out(panellist=panellist)
-    endings.record_rows("delete", member.contact)
-    member.contact.delete()
+    columns.delete(member.contact)
 
 
 @transaction.atomic

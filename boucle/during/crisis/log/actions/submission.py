@@ -50,5 +50,6 @@ def rule_out_danger(*, entry: LogEntry, user: User, role: str = "") -> None:
 
 
 def _log_answer(entry: LogEntry, text: str, *, user: User | None, role: str = "", signal: Signal | None = None) -> None:
-    draft = entries.build_internal_draft(text, uid=uuid5(entry.uid, str(bool(signal))), settles=entry, signal=signal)
+    uid = uuid5(entry.uid, str(bool(signal)))
+    draft = entries.build_internal_draft(text, uid=uid, settles=entry, signal=signal, is_follow_up=True)
     entries.create_entry(room=entry.room, draft=draft, user=user, role=role)

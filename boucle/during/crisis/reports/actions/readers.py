@@ -15,7 +15,7 @@ from boucle.foundation.core import clock, text, tokens
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.territories.models import Territory
 
 RETENTION = timedelta(days=400)  # counted from the last report sent, or the last review of the list
@@ -84,7 +84,7 @@ def remove_reader(*, reader: Reader, user: User) -> None:
 @transaction.atomic
 def delete_reader(*, reader: Reader) -> None:
     """Delete a reader with their contact and emails, which invalidates their links."""
-    endings.delete(Contact.objects.filter(pk=reader.contact_id))
+    columns.delete(Contact.objects.filter(pk=reader.contact_id))
 
 
 def sign_token(reader: Reader, report: SituationReport) -> str:

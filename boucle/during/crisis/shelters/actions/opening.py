@@ -32,7 +32,7 @@ from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.core.person_names import build_name_key
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.actions.notifier import Email, notify
-from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import reader, stored
 from boucle.foundation.territories.addresses.values import Address
@@ -315,10 +315,11 @@ def set_check_in_link(*, shelter: Shelter, user: User, is_enabled: bool) -> None
     shelters_rules.check_manage(shelter, user)
     locked = register.lock_shelter(shelter)
     if bool(locked.link_key) != is_enabled:
-        if not is_enabled:
-            endings.record_rows("update", locked, link_key="")
-        locked.link_key = ids.generate_secret() if is_enabled else ""
-        locked.save(update_fields=["link_key"])
+        if is_enabled:
+            locked.link_key = ids.generate_secret()
+            locked.save(update_fields=["link_key"])
+        else:
+            columns.overwrite(locked, link_key="")
         register.log(
             locked,
             site_gettext("Check-in link created.") if is_enabled else site_gettext("Check-in link disabled."),

@@ -16,7 +16,7 @@ from boucle.foundation.core import clock, form_keys, ids
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.tasks import actions as tasks_actions
 
 CONTACT_RETENTION = timedelta(days=90)
@@ -39,8 +39,7 @@ def open_link(*, room: Room, user: User, phone: str) -> None:
 def close_link(*, room: Room, user: User) -> None:
     """Disable the link. People who have already joined keep their page."""
     rules.check_publish(room, user)
-    if Room.objects.filter(pk=room.pk).exclude(join_key="").update(join_key=""):
-        endings.record_rows("update", room, join_key="")
+    if columns.overwrite(Room.objects.filter(pk=room.pk).exclude(join_key=""), join_key=""):
         draft = entries.build_internal_draft(_("Link for field staff disabled."), is_follow_up=True)
         entries.create_entry(room=room, draft=draft, user=user)
 

@@ -14,7 +14,7 @@ from boucle.foundation.core import ids, text
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.actions.notifier import cancel_notifications, notify
-from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import actions as tasks_actions
 
@@ -104,8 +104,7 @@ def _disable_links(team: Team, user: User, template: str) -> None:
     rules.check_operate(room, user)
     draft = entries.build_internal_draft(template % {"team": team.name}, is_follow_up=True)
     entries.create_entry(room=room, draft=draft, user=user)
-    endings.record_rows("update", Team.objects.filter(pk=team.pk) | team.merged.all(), link_key="")
-    team.merged.update(link_key="")
+    columns.overwrite(Team.objects.filter(pk=team.pk) | team.merged.all(), link_key="")
     cancel_notifications(prefix=queries.build_sms_prefix(team))
 
 

@@ -85,8 +85,11 @@ class Command(BaseCommand):
             message = _("Not set on this server: %(names)s. Run boucle deploy to choose these folders.")
             self.stdout.write(message % {"names": ", ".join(restored.unset_folders)})
         if restored.replayed or not restored.unchecked_since:
-            message = _("Erasures, ended access, revoked keys and links, and STOP applied again: %(count)d.")
+            message = _("Erasures, withdrawals, ended access, revoked links and STOP applied again: %(count)d.")
             self.stdout.write(message % {"count": restored.replayed})
+        if restored.waiting:
+            message = _("Erasures not applied yet, which wait for an emergency or a crisis to end: %(count)d.")
+            self.stdout.write(message % {"count": restored.waiting})
         if restored.replayed:
             self.stdout.write(_("Any password changed since is disabled: sign in by emailed code or with boucle link."))
         if KEY_MESSAGES[restored.key]:

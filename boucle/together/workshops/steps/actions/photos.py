@@ -4,6 +4,7 @@ from django.db import transaction
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.images import EncodedImage
+from boucle.foundation.personal_data.actions import columns
 from boucle.together.workshops.models import Card, Photo, Step
 from boucle.together.workshops.steps.actions.base import lock_workshop
 
@@ -28,4 +29,4 @@ def add_photo(*, step: Step, user: User, image: EncodedImage, description: str, 
 @transaction.atomic
 def delete_photo(*, photo: Photo, user: User) -> None:
     lock_workshop(photo.step.workshop, user)
-    photo.delete()
+    columns.delete(photo)

@@ -1,0 +1,137 @@
+"""Requests that cross from a village to its group, the resident's page, the officer's file and the notices."""
+
+from io import BytesIO
+from types import SimpleNamespace
+
+import pytest
+from django.core import mail
+from django.test import Client
+from django.urls import reverse
+from pypdf import PdfReader
+
+from boucle.during.cases.models import Case
+from boucle.during.crisis import actions as crisis_actions
+from boucle.during.crisis.models import LogEntry
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, languages
+from boucle.foundation.messages.jobs import send_all_due
+from boucle.foundation.personal_data import printout, registry
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.models import Task
+from tests.factories import accounts, groups, rooms, situations, territories
+from tests.factories.lesson_pages import client_for
+from tests.foundation.personal_data import canary
+from tests.html_forms import submit
+from tests.roles import read_main
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def rescued():
+    """The village has no room, and shows its group figures only. The group's room rescued her."""
+    hosting = groups.hosting()
+    group, village = hosting.group, hosting.limonest
+    room = crisis_actions.get_or_create_room(situations.situation(group.place, by=group.lead))
+    crew = SimpleNamespace(room=room, mayor=group.lead)
+    message = canary.call(crew, is_urgent=True, territory=village.place, case="new")
+    canary.write_entry(crew, f"Barque secrète envoyée chez {canary.NAME}, {canary.PHONE}")
+    canary.write_entry(crew, "Yves Brochard prête sa barque")
+    canary.end_signal(crew, message.signal, "Mise à l’abri")
+    Situation.objects.update(closed_at=clock.now(), closed_by=group.lead)
+    assert Case.objects.get().territory == village.place
+    client = client_for(village.lead)
+    found = submit(client, reverse("site:person_data", args=[village.place.slug]), who=canary.PHONE)
+    return SimpleNamespace(group=group, village=village, client=client, found=found)
+
+
+def test_an_erasure_follows_the_case_into_the_groups_room_without_showing_it(rescued):
+    assert rescued.group.place.name in read_main(rescued.found).text and "Barque" not in rescued.found.text
+    review = submit(rescued.client, rescued.found, do="review")
+    assert "Barque" not in review.text
+    submit(rescued.client, review, do="erase")
+    assert canary.find_traces() == {}
+    assert LogEntry.objects.filter(text="Yves Brochard prête sa barque").exists()
+
+
+def test_an_access_request_reaches_the_group_once(rescued):
+    for _time in range(2):
+        page = submit(rescued.client, rescued.found, do="print", language="nl")
+    text = read_main(page).text
+    assert all(each in text for each in ("Uw persoonsgegevens", canary.NAME, "werd ook opgevolgd door"))
+    assert "Barque" not in text and "name_key" not in text
+    task = Task.objects.get(territory=rescued.group.place, situation=None)
+    assert task.owner == rescued.group.lead and canary.NAME in task.detail
+
+
+@pytest.mark.parametrize("language", ["nl", "de"])
+def test_every_word_of_the_residents_page_exists_in_their_language(language):
+    words = [*(each.label for each in registry.ROLES.values()), printout.DETAILS, printout.PHOTO]
+    words += [
+        getattr(each, name) for each in registry.ACTIVITIES for name in "name purpose recipients retention".split()
+    ]
+    readings = []
+    for code in (language, "fr", "en"):
+        with languages.use_resident_language(code):
+            readings.append(list(map(str, words)))
+    assert [own for own, *others in zip(*readings, strict=True) if own in others] == []
+
+
+def test_the_page_prints_a_record_of_every_role():
+    crew = rooms.crew()
+    canary.take_part_in_town_life(crew)
+    canary.live_through_a_crisis(crew)
+    client = client_for(crew.mayor)
+    found = submit(client, reverse("site:person_data", args=[crew.room.situation.territory.slug]), who=canary.PHONE)
+    text = read_main(submit(client, found, do="print", keys=True)).text
+    assert all(each in text for each in ("Insuline à garder au froid", "perroquet", canary.ADDRESS, "Combien de temps"))
+    send_all_due()
+    assert [each.subject for each in mail.outbox if canary.TRACE.search(each.subject)] == []
+
+
+def test_the_subject_of_a_crisis_task_quotes_nobody():
+    crew = rooms.crew()
+    situation = crew.room.situation
+    draft = tasks_actions.TaskDraft("Mme Kwartz, dialyse", owner=crew.phone, is_rescue=True)
+    tasks_actions.create_task(territory=situation.territory, draft=draft, by=crew.mayor, situation=situation)
+    send_all_due()
+    [email] = mail.outbox
+    assert situation.name in email.subject and "Kwartz" not in email.subject and "Kwartz" in email.body
+
+
+@pytest.mark.parametrize("language", ["fr", "en"])
+def test_the_officers_file_follows_the_settings_and_the_inventory(settings, language):
+    village = groups.hosting().bron
+    settings.BOUCLE = settings.BOUCLE | {"HOSTING": "Hébergeur *Rhône*, Lyon", "SMS_BACKEND": "ovh"}
+    url = reverse("site:officer_file", args=[village.place.slug, "pdf"])
+    response = client_for(village.lead).get(url, headers={"accept-language": language})
+    text = " ".join(" ".join(page.extract_text() for page in PdfReader(BytesIO(response.content)).pages).split())
+    assert all(each in text for each in ("Hébergeur *Rhône*, Lyon", "ovh", "9.2.g", "72", "notifications.cnil.fr"))
+    assert text.lower().count("aucun juriste" if language == "fr" else "no lawyer") >= 4
+    with languages.use_language(language):
+        assert [each.name for each in registry.ACTIVITIES if str(each.name) not in text] == []
+    assert client_for(accounts.stranger()).get(url).status_code == 403
+
+
+def test_a_belgian_file_names_the_belgian_authority():
+    place = territories.open_belgian("BE-62122")
+    text = client_for(accounts.coordinator(place)).get(reverse("site:officer_file", args=[place.slug, "html"])).text
+    assert "30 juillet 2018" in text and "CNIL" not in text
+
+
+def test_the_crisis_form_links_to_a_short_notice_about_itself():
+    crew = rooms.crew()
+    form = read_main(Client().get(reverse("crisis:report_signal", args=[crew.room.situation.territory.slug])))
+    notice = read_main(Client().get(form.get("link", "Vos droits")["href"])).text
+    assert "Appels et signalements" in notice and "Panel" not in notice and len(notice) < 1500
+
+
+def test_the_accessibility_statement_takes_the_towns_date_and_plans():
+    client = client_for(User.objects.create_superuser("ana@example.org"))
+    typed = {"publisher": "Mairie", "contact": "a@example.org", "accessibility_date": "2026-03-02"}
+    typed |= {"accessibility_plan": "https://example.org/schema", "accessibility_actions": "example.org/2026"}
+    assert submit(client, reverse("site:settings", args=["legal"]), **typed).status_code == 302
+    page = Client().get(reverse("site:accessibility"))
+    assert "2 mars 2026." in " ".join(read_main(page).text.split())
+    assert 'href="https://example.org/schema"' in page.text and 'href="https://example.org/2026"' in page.text
