@@ -18,14 +18,23 @@ PAGE = Path(__file__).resolve().parents[1] / "docs" / "how-to" / "administer.md"
 NAME = "entraide.example"
 
 
+def read_commands() -> list[str]:
+    block = re.search(r"```sh\n(podman build .*?)```", PAGE.read_text(encoding="utf-8"), re.S)
+    assert block is not None
+    mounts = re.search(r"^mounts='(.*)'$", block[1], re.M)
+    assert mounts is not None
+    return [line.replace("$mounts", mounts[1]) for line in block[1].splitlines() if line.startswith("podman ")]
+
+
 def main() -> None:
-    """Run the documented commands with their own names and port."""
+    """Run the documented commands with their own names and port. Volumes stand for the host's two folders."""
     name, port = f"boucle-{secrets.token_hex(4)}", free_port()
-    commands = re.search(r"```sh\n(podman build .*?)```", PAGE.read_text(encoding="utf-8"), re.S)
-    assert commands is not None
-    build, make, serve = commands[1].replace("\\\n", " ").splitlines()
+    build, deploy, make, serve, _copy = read_commands()
+    volumes = {"/mnt/disk2/boucle": f"{name}-backups", "/var/www/saved": f"{name}-saved"}
 
     def run(command: str, *more: str) -> str:
+        for folder, volume in volumes.items():
+            command = command.replace(f"{folder}:{folder}", f"{volume}:{folder}:U")
         words = [re.sub(r"^boucle(?=$|:)", name, word) for word in command.replace(":8000:", f":{port}:").split()]
         done = subprocess.run([*words[:2], *more, *words[2:]], cwd=PAGE.parents[2], text=True, capture_output=True)
         assert done.returncode == 0, done.stdout + done.stderr
@@ -33,6 +42,7 @@ def main() -> None:
 
     try:
         run(build, *sys.argv[1:])
+        assert "AGE-SECRET-KEY-1" in run(deploy)
         assert f"https://{NAME}/account/link/" in run(make)
         for _ in ("first", "after an upgrade"):
             run(serve)
@@ -41,8 +51,8 @@ def main() -> None:
             assert f"https://{NAME}" in doctor.stdout, doctor.stderr
             run(f"podman rm -f {name}")
     finally:
-        for what in (["rm", "-f"], ["volume", "rm", "-f"], ["rmi", "-f"]):
-            subprocess.run(["podman", *what, name], capture_output=True, check=False)
+        for what in (["rm", "-f", name], ["volume", "rm", "-f", name, *volumes.values()], ["rmi", "-f", name]):
+            subprocess.run(["podman", *what], capture_output=True, check=False)
 
 
 def fetch_home_page(port: int) -> str:

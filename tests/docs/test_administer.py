@@ -30,3 +30,13 @@ def test_the_documented_settings_parse_as_written(tmp_path: Path) -> None:
 def test_a_container_is_built_from_what_the_package_is_built_from() -> None:
     copied = re.findall(r"^COPY (.+) /sources", (container.PAGE.parents[2] / "Containerfile").read_text(), re.M)
     assert {name for line in copied for name in line.split()} == set(installed_helpers.TAKEN)
+
+
+def test_the_container_gets_the_scripts_backups_and_static_copy() -> None:
+    _build, deploy, *others, _copy = container.read_commands()
+    scripts = re.search(r"^ +(boucle deploy .*)$", TEXT, re.M)[1]
+    assert deploy.endswith(scripts) and "--encrypt" in scripts
+    folders = [scripts.split("--backups ")[1].split()[0], "/var/www/saved"]
+    assert all(f"-v {folder}:{folder} " in command for folder in folders for command in (deploy, *others))
+    user = re.search(r"--uid (\d+)", (container.PAGE.parents[2] / "Containerfile").read_text())[1]
+    assert all(re.search(rf"install -d -o {user} .*{folder}$", TEXT, re.M) for folder in folders)
