@@ -168,7 +168,7 @@ class Actor:
         return reader.read_address(self.random.choice(ADDRESSES), self.place)
 
     def start_crisis(self, mark):
-        same = find_same_crisis(self.place, Nature.REAL, None)
+        same = find_same_crisis(self.place, Nature.REAL, None, "")
         draft = start.CrisisDraft(mark.partition(" ")[0], Nature.REAL, uuid.uuid4(), distinct_from=same and same.pk)
         situation = start.start_crisis(territory=self.place, user=self.user, draft=draft)
         yield "situations.Situation", {"pk": situation.pk, "form_key": draft.form_key, "activated_by": self.user.pk}
@@ -343,6 +343,13 @@ class Actor:
     def give_order(self, mark):
         self._approve_order(mark, ["rue Haute"])
         return []
+
+    def order_a_street(self, mark):
+        """To leave, or to stay in: the two sides may give one street opposite orders."""
+        step, street = self.random.choice(["leave", "inside"]), self.random.choice(["rue du Moulin", "rue Haute"])
+        alert = publication.create_alert(draft=alert_draft(hours=6, steps=[step], streets=[street]), **self.common)
+        publication.approve_alert(alert=alert, user=self.user, override_reason=mark)
+        yield "watch.PublicAlert", {"override_reason": mark, "zone__isnull": False}
 
     def widen_order(self, mark):
         self._approve_order(mark, ["rue Haute", "rue Basse"], self.room.alerts.get(zone__isnull=False))

@@ -37,7 +37,7 @@ OPERATIONS = [
     *OPENING,
     *"start_crisis strike_line finish_task drop_task end_signal merge_signals report_as_resident ask_for_help".split(),
     *"check_in commit_resource end_zone record_call report_status send_alert sign_report".split(),
-    *["take_news", "place_household"] * 2,
+    *["take_news", "place_household", "order_a_street"] * 2,
 ]
 FAULTS = ("502", "lost answer", "truncated")
 CSRF = "a" * 32
