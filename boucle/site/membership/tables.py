@@ -26,7 +26,7 @@ Model = type[models.Model]
 EXCLUDED = {
     "credentials": (
         "account auth contenttypes mfa sessions socialaccount accounts.User_groups accounts.User_user_permissions"
-        " opendata.ApiKey opendata.ApiCall consultations.PanelPass consultations.ParticipantPass"
+        " opendata.ApiKey opendata.ApiCall consultations.PanelPass consultations.ParticipantPass accounts.FactorReset"
     ),
     "the whole site's": (
         "personal_data.Ending "

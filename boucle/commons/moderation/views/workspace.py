@@ -56,6 +56,10 @@ def build_tab_query(tab: Tab) -> str:
     return "" if tab == Tab.MINE else f"?vue={tab.value}"
 
 
+def _read_display_options(request: HttpRequest) -> dict[str, bool]:
+    return {"is_side_by_side": "cote" in request.GET, "is_whole": "entiere" in request.GET}
+
+
 def render_workspace(
     request: HttpRequest,
     contribution: Contribution | None,
@@ -91,8 +95,7 @@ def render_workspace(
         "form": form or DecisionForm(),
         "failure": failure,
         "contacts": contacts,
-        "is_side_by_side": "cote" in request.GET,
-        "is_whole": "entiere" in request.GET,
+        **_read_display_options(request),
         **_build_exercise_context(contribution, is_start=is_start),
         **(_build_item_context(item, queue) if item else {}),
     }
