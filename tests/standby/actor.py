@@ -347,9 +347,11 @@ class Actor:
     def order_a_street(self, mark):
         """To leave, or to stay in: the two sides may give one street opposite orders."""
         step, street = self.random.choice(["leave", "inside"]), self.random.choice(["rue du Moulin", "rue Haute"])
-        alert = publication.create_alert(draft=alert_draft(hours=6, steps=[step], streets=[street]), **self.common)
+        draft = alert_draft(hours=6, steps=[step], streets=[street], is_silent=True)
+        alert = publication.create_alert(draft=draft, **self.common)
         publication.approve_alert(alert=alert, user=self.user, override_reason=mark)
-        yield "watch.PublicAlert", {"override_reason": mark, "zone__isnull": False}
+        has_its_order = {"zone__isnull": False} if step == "leave" else {}  # only an evacuation has a zone
+        yield "watch.PublicAlert", {"override_reason": mark, **has_its_order}
 
     def widen_order(self, mark):
         self._approve_order(mark, ["rue Haute", "rue Basse"], self.room.alerts.get(zone__isnull=False))

@@ -132,7 +132,7 @@ def test_query_count_does_not_grow_with_fiches(
     for verb in ("publish", "reject", "return", ""):
         for _number in range(3):
             submit_fiche(found, verb)
-    for room, most in (("moderation", 6), ("search", 1), ("initiatives", 4)):
+    for room, most in (("moderation", 7), ("search", 1), ("initiatives", 4)):
         with django_assert_num_queries(most):
             registry.FACT_PROVIDERS[room](found)
 

@@ -181,7 +181,7 @@ def test_dashboard_query_count_does_not_grow_with_the_backlog(bron: Territory, s
     with CaptureQueriesContext(connection) as many:
         client.get(f"/moderation/{row.reference}/")
     assert len(many) <= len(few) + 2  # the search uses only a few of the rarest words
-    assert len(few) <= 52
+    assert len(few) <= 53
 
 
 def test_a_stranger_is_refused_and_an_anonymous_visitor_signs_in_first(signed_in: SignedIn) -> None:

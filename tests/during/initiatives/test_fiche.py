@@ -44,7 +44,7 @@ def test_a_fiche_displays_all_its_public_fields(lyon: Territory, client: Client)
         "12 rue de la Verrerie-Neuve",
         "69500 Bron",
         "Maison de quartier des Tilleuls",
-        "Coordination de Bron",
+        "Coordination (Métropole de Lyon)",  # its reviewer works for the group
         "Licence Ouverte 2.0",
         "Familles",
         row.reference,
@@ -217,11 +217,11 @@ def test_a_fiche_takes_a_fixed_number_of_queries(
     lyon: Territory, client: Client, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     row = initiatives_factories.published(lyon)
-    with django_assert_max_num_queries(18):  # including related content, active alerts and the banner
+    with django_assert_max_num_queries(19):  # including related content, active alerts and the banner
         page(client, row)
     initiatives_factories.several(lyon, 5)
     lifecycle_actions.verify(contribution=row, by=rules.Principal(user=accounts.coordinator(lyon)))
-    with django_assert_max_num_queries(18):
+    with django_assert_max_num_queries(19):
         page(client, row)
 
 

@@ -136,7 +136,7 @@ def test_many_people_cost_no_more_queries_than_two(bron: Territory, monkeypatch:
         accounts.referent(bron)
     with CaptureQueriesContext(connection) as for_many:
         page = client.get("/account/people/").content.decode()
-    assert len(for_many) == len(for_two) <= 12  # including those of the layout
+    assert len(for_many) == len(for_two) <= 13  # including those of the layout
     assert page.count("<tr>") == 11 and "page=2" in page
     assert client.get("/account/people/?page=2").content.decode().count("<tr>") == 11
     assert client.get("/account/people/?page=3").content.decode().count("<tr>") == 2

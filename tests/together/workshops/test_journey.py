@@ -168,7 +168,7 @@ def test_the_liege_process_compares_four_models_at_one_of_three_tables(
         last_row = wall.get_by_role("rowheader", name="Inconvénients")
         expect(last_row).to_be_in_viewport()
         assert wall.locator(".card .text").evaluate("node => parseFloat(getComputedStyle(node).fontSize)") >= 28
-        workshops.written(table.steps.get(type="grid"), *["Une grille pleine tourne ses pages"] * 7)
+        workshops.written(table.steps.filter(type="grid").first(), *["Une grille pleine tourne ses pages"] * 7)
         wall.get_by_role("button", name="Page précédente").click()
         expect(last_row).to_be_in_viewport()
         plane = table.steps.filter(type="plane").first()

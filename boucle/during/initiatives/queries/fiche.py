@@ -17,12 +17,14 @@ from boucle.foundation.lifecycle.enums import Reason, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.lifecycle.queries import HistoryEntry
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.models import Territory, Within
+from boucle.foundation.territories.models import Territory
 
 REVIEW_DUE_FRACTION = 0.15  # a review is due when less than this share of the interval is left
 # A fiche archived for one of these reasons has its content hidden.
 HIDDEN_REASONS = {Reason.DANGEROUS, Reason.PERSONAL, Reason.ABUSIVE}
 PUBLIC_VERBS = (Verb.PROPOSE, Verb.PUBLISH, Verb.VERIFY, Verb.WITHDRAW, Verb.ARCHIVE, Verb.RESTORE, Verb.MERGE)
+
+Places = dict[int | None, Territory]  # by the id of a member
 
 
 def _select_fiches() -> QuerySet[Contribution]:
@@ -78,12 +80,13 @@ def is_hidden(contribution: Contribution) -> bool:
 def list_public_history(contribution: Contribution) -> list[HistoryEntry]:
     """Return the public history, newest first. Questions, rejections and pending revisions are private."""
     lines = contribution.transitions.filter(verb__in=PUBLIC_VERBS).order_by("-number")
-    return [_build_history_line(contribution, transition) for transition in lines]
+    places = _map_acting_territories(contribution)
+    return [_build_history_line(contribution, transition, places) for transition in lines]
 
 
-def _build_history_line(contribution: Contribution, transition: Transition) -> HistoryEntry:
+def _build_history_line(contribution: Contribution, transition: Transition, places: Places) -> HistoryEntry:
     what, how = _format_transition(contribution, transition)
-    return HistoryEntry(what, how, transition.at, _format_actor(contribution, transition))
+    return HistoryEntry(what, how, transition.at, _format_actor(contribution, transition, places))
 
 
 def _format_transition(contribution: Contribution, transition: Transition) -> tuple[str, str]:
@@ -109,22 +112,22 @@ def _format_changed_fields(contribution: Contribution, changed: Any) -> str:
     return ", ".join(str(labels.get(name, name)).lower() for name in changed)
 
 
-def _format_actor(contribution: Contribution, transition: Transition) -> str:
+def _format_actor(contribution: Contribution, transition: Transition, places: Places) -> str:
     if transition.role == Role.AUTHOR:
         return contribution.initiative.organisation or _("its author")
     if transition.role not in (Role.REFERENT, Role.COORDINATOR):
         return "Boucle"
-    place = _find_acting_territory(contribution, transition)
+    place = places.get(transition.actor_id)
     words = _("referents %(of_place)s") if transition.role == Role.REFERENT else _("coordination %(of_place)s")
     return (words % {"of_place": place_names.format_of_place(place) if place else ""}).strip()
 
 
-def _find_acting_territory(contribution: Contribution, transition: Transition) -> Territory | None:
-    """Return for whom the member decided, which may be the commune's group. It is unknown once they have left."""
-    held = Scope.objects.filter(user=transition.actor_id or 0).values("territory")
-    around = Within.objects.filter(inside=contribution.territory_id, outside__in=held).select_related("outside")
-    nearest = around.order_by("distance").first()
-    return nearest.outside if nearest else None
+def _map_acting_territories(contribution: Contribution) -> Places:
+    """Return for whom each member decided, which may be the commune's group. It is unknown once they have left."""
+    actors = contribution.transitions.values("actor")
+    scopes = Scope.objects.filter(user__in=actors, territory__inward__inside=contribution.territory_id)
+    nearest_last = scopes.select_related("territory").order_by("-territory__inward__distance")
+    return {scope.user_id: scope.territory for scope in nearest_last if scope.territory}
 
 
 def get_last_reviewer(lines: list[HistoryEntry]) -> str:
@@ -135,13 +138,14 @@ def get_last_reviewer(lines: list[HistoryEntry]) -> str:
 
 def list_author_history(contribution: Contribution) -> list[HistoryEntry]:
     lines = contribution.transitions.order_by("-number")
-    return [_build_author_history_line(contribution, transition) for transition in lines]
+    places = _map_acting_territories(contribution)
+    return [_build_author_history_line(contribution, transition, places) for transition in lines]
 
 
-def _build_author_history_line(contribution: Contribution, transition: Transition) -> HistoryEntry:
+def _build_author_history_line(contribution: Contribution, transition: Transition, places: Places) -> HistoryEntry:
     verb = Verb(transition.verb)
     if verb in PUBLIC_VERBS:
-        return _build_history_line(contribution, transition)
+        return _build_history_line(contribution, transition, places)
     reason = str(Reason(transition.reason).label).lower() if transition.reason else ""
     is_retracted = transition.source == State.PUBLISHED and not transition.changed
     labels = {
@@ -153,7 +157,7 @@ def _build_author_history_line(contribution: Contribution, transition: Transitio
         Verb.REJECT: (_("Not accepted"), ", ".join(filter(None, [reason, transition.note]))),
     }
     what, how = labels[verb]
-    return HistoryEntry(what, how, transition.at, _format_actor(contribution, transition))
+    return HistoryEntry(what, how, transition.at, _format_actor(contribution, transition, places))
 
 
 def find_closure_report_time(contribution: Contribution) -> datetime | None:
