@@ -4,10 +4,10 @@ from datetime import timedelta
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Browser, Page, expect
 from pytest_django.live_server_helper import LiveServer
 
-from boucle.during.crisis.models import LogEntry
+from boucle.during.crisis.models import LogEntry, Message
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
@@ -217,3 +217,35 @@ def test_a_new_order_renews_the_saved_pages_and_an_address_check_offline_shows_i
     phone.keyboard.press("Enter")
     expect(phone.locator(".saved-copy")).to_be_visible()
     expect(phone.locator("main")).to_contain_text("Saules")
+
+
+def test_a_form_that_a_busy_server_postpones_waits_its_turn_and_holds_up_no_emergency(
+    browser: Browser, live_server: LiveServer, crew: Crew
+) -> None:
+    page = browser.new_page(base_url=live_server.url, locale="fr-FR", service_workers="block")
+    url, attempts, pauses = f"/t/{crew.room.situation.territory.slug}/report/", [], [600]
+
+    def postpone(route):
+        if route.request.method != "POST":
+            return route.continue_()
+        attempts.append("danger" if "what=danger" in route.request.post_data else "routine")
+        return route.fulfill(status=503, json={"pause": pauses.pop()}) if pauses else route.continue_()
+
+    def send(what, text):
+        page.locator(f"[name=what][value={what}]").check()
+        page.locator("[name=text]").fill(text)
+        page.locator("[name=address]").fill("3 rue Haute")
+        page.locator("[name=text]").evaluate("field => field.form.requestSubmit()")
+
+    page.route(f"**{url}", postpone)
+    page.goto(url)
+    send("information", "Une branche est tombée")
+    wait_for_banner(page, "votre message partira à son tour")
+    send("danger", "Mon père est bloqué")
+    wait_for(page, Message.objects.exists)
+    assert attempts == ["routine", "danger"]
+    pauses.append(1)
+    page.evaluate("outbox.sendNow()")
+    wait_for(page, lambda: Message.objects.count() == 2)
+    assert attempts == ["routine", "danger", "routine", "routine"]
+    page.close()

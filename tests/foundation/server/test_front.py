@@ -1,6 +1,7 @@
 """The queues in front of Django: who waits for whom, and what is refused."""
 
 import asyncio
+import json
 import threading
 import uuid
 from concurrent.futures import ThreadPoolExecutor
@@ -11,7 +12,7 @@ from django.http import StreamingHttpResponse
 from django.urls import reverse
 
 from boucle.foundation.core.page_cache import PageCache, blank_forms, cache_control
-from boucle.foundation.server.front import bridge, pools, router
+from boucle.foundation.server.front import bridge, pools, refusal, router
 from tests.roles import read_main
 
 TIMEOUT = 20
@@ -33,7 +34,7 @@ class Site:
 
     def application(self, environ, start):
         self.seen.append(environ)
-        if environ["PATH_INFO"] in ("/form/", "/t/bron/alerts/address/"):
+        if environ["PATH_INFO"].endswith(("/form/", "/alerts/address/")):
             assert self.release.wait(TIMEOUT)
         public = [(cache_control.CACHE_HEADER, "0.0.60"), ("Cache-Control", "public")] * (environ["PATH_INFO"] == "/")
         if environ["PATH_INFO"] == "/blank/" and self.version == b"first":
@@ -240,3 +241,61 @@ def test_address_checks_wait_in_their_own_queue(site):
         assert await asyncio.gather(*checks) == [(200, b"address=1")] * 3
 
     run(night())
+
+
+VITAL_ROUTES = {
+    "crisis:door": [1, "key", 2],
+    "crisis:doors": [1, "key"],
+    "crisis:join": [1, "key"],
+    "crisis:shelter_link": [1, "key"],
+    "crisis:shelter_offers": [1, "key"],
+    "crisis:check_address": ["bron"],
+    "crisis:alarms": [],
+    "offline:token": [],
+}
+
+
+@pytest.mark.parametrize("route", VITAL_ROUTES)
+def test_field_work_is_served_while_routine_forms_are_refused(site, monkeypatch, route):
+    path = reverse(route, args=VITAL_ROUTES[route])
+    monkeypatch.setattr(router, "MAX_WAIT_SECONDS", 1)
+    site.router.forms.mean_seconds = site.router.pages.mean_seconds = 1
+
+    async def night():
+        forms = await site.fill_forms()
+        assert (await site.request("/report/", [b"a=1"]))[0] == 503
+        answer = asyncio.create_task(site.request(path, [b"a=1"]))
+        await asyncio.sleep(0.01)
+        assert (site.router.forms.waiting, site.router.pages.waiting, site.router.pages.running) == (2, 0, {})
+        site.release.set()
+        await asyncio.gather(*forms)
+        return await answer
+
+    assert run(night()) == (200, b"a=1")
+
+
+def test_routine_forms_give_way_to_field_work_that_waits_too_long_but_an_emergency_does_not(site):
+    site.router.field.mean_seconds = router.MAX_WAIT_SECONDS + 1
+
+    async def night():
+        marks = [asyncio.create_task(site.request("/doors/form/", [b"a=1"])) for _team in range(4)]
+        while site.router.field.waiting < 2:
+            await asyncio.sleep(0)
+        routine, urgent = [(await site.request("/report/", [body]))[0] for body in (b"what=need", b"what=danger")]
+        site.release.set()
+        return routine, urgent, {status for status, _body in await asyncio.gather(*marks)}
+
+    assert run(night()) == (503, 200, {200})
+
+
+def test_refused_phones_are_told_to_come_back_one_after_another(site):
+    site.router.forms.mean_seconds = 30
+
+    async def night():
+        forms = await site.fill_forms()
+        answers = [await site.request("/form/", [b"a=1"], [(b"outbox-key", b"k")]) for _phone in range(6)]
+        site.release.set()
+        await asyncio.gather(*forms)
+        return [json.loads(body)["pause"] for _status, body in answers]
+
+    assert run(night()) == [10, 40, 70, 100, refusal.MAX_PAUSE_SECONDS, refusal.MAX_PAUSE_SECONDS]

@@ -13,19 +13,20 @@ from boucle.foundation.core import languages
 from boucle.foundation.core.page_cache.cache_control import StartResponse
 
 HEADERS = [
-    ("Content-Type", "text/html; charset=utf-8"),
     ("Cache-Control", "no-store"),
     ("Content-Security-Policy", "default-src 'self'; form-action 'self'; frame-ancestors 'none'"),
     ("X-Content-Type-Options", "nosniff"),
-    ("Retry-After", "15"),
 ]
+MIN_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 10, 120
 MIN_SHOWN_WORDS = 3  # shorter values are choices and tokens
 
 
-def render(environ: dict[str, Any], start: StartResponse, *, can_read_form: bool) -> bytes:
+def render(environ: dict[str, Any], start: StartResponse, pause_seconds: int, *, can_read_form: bool) -> bytes:
+    if "HTTP_OUTBOX_KEY" in environ:  # the outbox keeps its form, and sends it again after the pause
+        return _respond(start, "application/json", b'{"pause": %d}' % pause_seconds, pause_seconds)
     request = WSGIRequest(environ)
     fields: list[tuple[str, Any]] = []
-    if can_read_form and "Outbox-Key" not in request.headers:  # the outbox keeps its form, and sends it again
+    if can_read_form:
         with suppress(BadRequest, SuspiciousOperation, MultiPartParserError):
             fields = [(name, each) for name, values in request.POST.lists() for each in values]
     if any("password" in name for name, _value in fields):
@@ -38,7 +39,12 @@ def render(environ: dict[str, Any], start: StartResponse, *, can_read_form: bool
     else:
         body = _render_blank_page(language, is_form=is_form)
     request.close()
-    start("503 Service Unavailable", [*HEADERS, ("Content-Length", str(len(body)))])
+    return _respond(start, "text/html; charset=utf-8", body, pause_seconds)
+
+
+def _respond(start: StartResponse, content_type: str, body: bytes, pause_seconds: int) -> bytes:
+    own = [("Content-Type", content_type), ("Content-Length", str(len(body))), ("Retry-After", str(pause_seconds))]
+    start("503 Service Unavailable", [*HEADERS, *own])
     return body
 
 

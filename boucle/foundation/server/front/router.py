@@ -20,6 +20,7 @@ from boucle.foundation.server.front.bridge import Body, Message, Receive, Respon
 from boucle.foundation.server.front.pools import Pool, Scheduler
 
 MAX_WAIT_SECONDS = 15.0  # expected, in one queue; a phone gives up at about this point
+MAX_VITAL_WAIT_SECONDS = 60.0  # as long as a proxy waits
 MAX_WAITING = 1000
 COLD_PAGES_SECONDS = 2.0  # to render once the pages and blank forms that a crowd asks for after an alert
 BUSY_RECHECK_SECONDS = 1.0  # so that a page that changes all the time is not rendered all the time
@@ -30,6 +31,8 @@ MAX_UNCHECKED_SECONDS, MAX_CHECKING_SECONDS = 2.0, 10.0
 DECLARES_DANGER = re.compile(rb'(?:^|&|name=")(?:in_danger|what)(?:=|"\r\n\r\n)(?:yes|danger|missing|transport)')
 MAX_SEARCHED_BYTES = 64 * 1024
 ADDRESS_CHECK = "/alerts/address/"  # the end of the path of `crisis:check_address`
+TOKENS = ("/open-items/alarms/", "/offline/token/")  # without which no page shows alarms, and no form is sent again
+FIELD_WORK = ("/doors/", "/join/", "/shelter/")  # the starts of the paths that teams and shelters use with a link
 SAFE_METHODS = ("GET", "HEAD")
 
 
@@ -40,14 +43,18 @@ class Router:
         self.emergencies = Pool("emergencies", application, scheduler, 1, share=24)
         self.checks = Pool("checks", application, scheduler, 2, share=8)
         self.staff = Pool("staff", application, scheduler, threads, share=8)
-        # Open pages reload themselves. That is how an emergency reaches a screen, and they share their renderings.
+        self.field = Pool("field", application, scheduler, 2, share=24)
+        self.tokens = Pool("tokens", application, scheduler, 1, share=12)
+        # Open pages reload themselves, and share their renderings.
         self.reloads = Pool("reloads", application, scheduler, 2, share=12)
-        self.forms = Pool("forms", application, scheduler, threads, share=24)
+        self.forms = Pool("forms", application, scheduler, threads, share=16)
         self.pages = Pool("pages", application, scheduler, threads, share=8)
         self.pages.credit_seconds = COLD_PAGES_SECONDS
         # A whole neighbourhood checks its addresses at once. It must delay neither a page nor a call for help.
-        self.addresses = Pool("addresses", application, scheduler, 1, share=10)
+        self.addresses = Pool("addresses", application, scheduler, 1, share=16)
         self.polls = Pool("polls", application, Scheduler(), 1)  # one short query each
+        self.vital = (self.emergencies, self.staff, self.field, self.tokens, self.reloads, self.addresses)
+        self.last_return = 0.0  # when the last form that was refused is due back
         self.checking: dict[CacheKey, asyncio.Task[None]] = {}
         self.loading: dict[CacheKey, asyncio.Future[None]] = {}
         self.reads = deque([-1.0], BUSY_READS_PER_SECOND)  # their times
@@ -109,6 +116,10 @@ class Router:
     def _choose_pool(self, environ: dict[str, Any]) -> Pool:
         if environ["PATH_INFO"].endswith(ADDRESS_CHECK):
             return self.addresses
+        if environ["PATH_INFO"].startswith(FIELD_WORK):
+            return self.field
+        if environ["PATH_INFO"] in TOKENS:
+            return self.tokens
         if f"{settings.SESSION_COOKIE_NAME}=" in environ.get("HTTP_COOKIE", ""):
             return self.reloads if RELOAD_HEADER in environ else self.staff
         return self.pages if environ["REQUEST_METHOD"] in SAFE_METHODS else self.forms
@@ -121,10 +132,11 @@ class Router:
             if body.is_cut:
                 return None
             if pool is self.forms and DECLARES_DANGER.search(body.peek(MAX_SEARCHED_BYTES)):
-                pool = min(self.emergencies, self.forms, key=lambda each: each.expected_wait)
+                pool = self._choose_for_emergency()
             environ["wsgi.input"] = io.BufferedReader(body)
-            if _is_full(pool):
-                response.body += refusal.render(environ, response.start, can_read_form=not body.has_more)
+            if self._is_full(pool):
+                seconds = self._book_return(pool)
+                response.body += refusal.render(environ, response.start, seconds, can_read_form=not body.has_more)
                 return await response.flush()
             watcher = None if body.has_more else asyncio.create_task(_watch_client(receive, response))
             try:
@@ -133,9 +145,30 @@ class Router:
                 if watcher:
                     watcher.cancel()
 
+    def _choose_for_emergency(self) -> Pool:
+        is_faster = self.forms.expected_wait < self.emergencies.expected_wait and not self._is_full(self.forms)
+        return self.forms if is_faster else self.emergencies
 
-def _is_full(pool: Pool) -> bool:
-    return pool.waiting >= MAX_WAITING or pool.expected_wait > MAX_WAIT_SECONDS
+    def _is_full(self, pool: Pool) -> bool:
+        """Routine forms give way first: they are also refused while any vital work waits too long."""
+        if pool in self.vital:
+            return _waits_longer(pool, MAX_VITAL_WAIT_SECONDS, MAX_WAITING)
+        if pool is self.forms and any(_waits_longer(each, MAX_WAIT_SECONDS, MAX_WAITING / 2) for each in self.vital):
+            return True
+        return _waits_longer(pool, MAX_WAIT_SECONDS, MAX_WAITING)
+
+    def _book_return(self, pool: Pool) -> int:
+        """Return in how many seconds to come back. Refused forms are spaced as the server can take them."""
+        if pool is not self.forms:
+            return refusal.MIN_PAUSE_SECONDS
+        now = time.monotonic()
+        first = now + refusal.MIN_PAUSE_SECONDS
+        self.last_return = min(max(first, self.last_return + pool.mean_seconds), now + refusal.MAX_PAUSE_SECONDS)
+        return round(self.last_return - now)
+
+
+def _waits_longer(pool: Pool, seconds: float, count: float) -> bool:
+    return pool.waiting >= count or pool.expected_wait > seconds
 
 
 async def _watch_client(receive: Receive, response: Response) -> None:

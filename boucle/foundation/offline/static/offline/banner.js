@@ -42,7 +42,7 @@
 
   function drawConnection() {
     const problems = [outbox.state.problem, stale?.problem];
-    let problem = ["signedOut", "denied", "network", "restored", "editing"].find(one => problems.includes(one));
+    let problem = ["signedOut", "denied", "network", "restored", "busy", "editing"].find(one => problems.includes(one));
     offlineSince = problem ? offlineSince ?? stale?.since ?? Date.now() : null;
     if (problem === "network" && document.querySelector(".saved-copy")) problem = ""; // the copy shows its own date
     const text = problem ? labels[problem].replace("{time}", formatTime(offlineSince)) : "";
@@ -64,7 +64,7 @@
     details.hidden = !summary.textContent;
     if (details.hidden) details.open = false;
     if (pending.some(item => item.awaitsRefill)) details.open = true;
-    const advice = make("li", {}, make("p", {}, labels.keepOpen), makeButton(labels.retry, outbox.flush));
+    const advice = make("li", {}, make("p", {}, labels.keepOpen), makeButton(labels.retry, outbox.sendNow));
     list.replaceChildren(...items.filter(item => item.answer).map(makeRow), ...(pending.length ? [advice] : []), ...pending.map(makeRow));
     const unsentHelpRequest = [...pending, ...refused].find(item => item.help !== undefined);
     help.hidden = !unsentHelpRequest;

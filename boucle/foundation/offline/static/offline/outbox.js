@@ -12,6 +12,7 @@ const outbox = (() => {
   const waiters = new Map(); // item key → function that resolves the promise returned by `send`
   const unstored = new Set(); // keys of items that the device could not store
   const attempted = new Set(), removed = new Set();
+  const returns = new Map(); // item key → when a busy server said to come back
   const state = { items: [], others: 0, problem: "" };
   let pause = MIN_PAUSE, timer = 0, isSending = false, isRequested = false, lastAt = 0, storing = Promise.resolve();
 
@@ -82,6 +83,7 @@ const outbox = (() => {
     else headers.Accept = "application/json";
     const answer = await request(item.url, { method: "POST", body, headers }, item.files.length ? UPLOAD_TIMEOUT : TIMEOUT);
     if (answer.status === 403 && isFirst) return post(item);
+    if (answer.status === 503 && answer.pause) return answer;
     if (answer.key !== item.key && ![400, 413].includes(answer.status)) return { status: 0 }; // a proxy, or a captive portal
     return { ...answer, isImmediate: isFirst };
   }
@@ -109,13 +111,21 @@ const outbox = (() => {
 
   // Sends the pending items in order, requests for help first. Returns the problem that stopped any of them, or "".
   async function sendPending() {
-    const blockedUrls = new Set();
+    const blockedUrls = new Set(), skipped = new Set();
     let problem = "";
     for (;;) {
-      const ready = listPending().filter(one => !blockedUrls.has(one.url));
+      const ready = listPending().filter(one => !blockedUrls.has(one.url) && !skipped.has(one.key));
       const item = ready.find(one => one.help !== undefined) || ready[0];
       if (!item) return problem;
-      const answer = await post(item);
+      const answer = returns.get(item.key) > performance.now() ? { isEarly: true } : await post(item);
+      if (answer.pause) returns.set(item.key, performance.now() + answer.pause * 1000);
+      if (answer.pause || answer.isEarly) {
+        // Changes to one record stay in order. An emergency does not wait behind an earlier message.
+        if (item.help === undefined) blockedUrls.add(item.url);
+        skipped.add(item.key);
+        problem ||= "busy";
+        continue;
+      }
       if (answer.awaitsRefill) {
         blockedUrls.add(item.url);
         problem ||= "restored";
@@ -142,7 +152,13 @@ const outbox = (() => {
     }
     isSending = false;
     pause = state.problem ? Math.min(pause * 1.5, MAX_PAUSE) : MIN_PAUSE;
-    if (state.problem) timer = setTimeout(flush, pause * (0.5 + Math.random() / 2)); // jitter: phones do not all come back at once
+    if (state.problem) timer = setTimeout(flush, chooseDelay());
+  }
+
+  function chooseDelay() {
+    const jittered = pause * (0.5 + Math.random() / 2); // phones do not all come back at once
+    const waits = listPending().map(item => returns.get(item.key) - performance.now()).filter(wait => wait > 0);
+    return state.problem === "busy" && waits.length ? Math.min(...waits) + 50 : jittered;
   }
 
   // Queues a form's current values. Resolves with the server's response, which has an `error` if the form was rejected.
@@ -150,7 +166,7 @@ const outbox = (() => {
     const entries = [...new FormData(form), ...(submitter?.name ? [[submitter.name, submitter.value]] : [])];
     const item = {
       key, label, isForeground, user: settings.user, at: lastAt = Math.max(Date.now(), lastAt + 1),
-      url: getUrl(form), page: location.pathname + location.search, help: form.dataset.help, isDelayed: Boolean(state.problem),
+      url: getUrl(form), page: location.pathname + location.search, help: form.dataset.help, isDelayed: !["", "busy"].includes(state.problem),
       details: listDetails(form),
       isEditable: Boolean(form.querySelector("textarea, input:not([type=hidden])")),
       fields: entries.filter(([, value]) => typeof value === "string"), files: entries.filter(([, value]) => value.size),
@@ -183,6 +199,11 @@ const outbox = (() => {
     save({ ...item, fields: item.fields.filter(([name]) => answer?.status !== 409 || name !== "seen") }).then(flush);
   }
 
+  function sendNow() {
+    returns.clear();
+    flush();
+  }
+
   for (const name of ["online", "visibilitychange", "live:status"]) window.addEventListener(name, flush, true);
   window.addEventListener("beforeunload", event => {
     if (listPending().some(item => item.isDelayed && unstored.has(item.key))) event.preventDefault();
@@ -191,5 +212,5 @@ const outbox = (() => {
 
   // The page of a refused item opens again, so its record may be back.
   storing.then(() => state.items.filter(item => item.answer?.status === GONE && item.page === location.pathname + location.search).forEach(retry));
-  return { GONE, state, send, retry, remove, flush, listPending, getUrl, loaded: storing };
+  return { GONE, state, send, retry, remove, flush, sendNow, listPending, getUrl, loaded: storing };
 })();
