@@ -2,7 +2,8 @@
 
 python -m benchmarks.after_alert [seconds] [forms a second] [--postgresql] [--no-scripts]
 
-5,000 open connections read and check their address, 20 staff work, teams mark doors, and the alert is being sent.
+5,000 open connections read and check their address, 20 staff work, teams mark doors, a shelter checks people
+in, and the alert is being sent.
 Half the forms say "we are safe" or ask for transport, and the others are reports and requests for help.
 A tenth of the town is evacuated, and the worker matches the forms with its list of people.
 Browsers run JavaScript: staff pages poll and reload themselves, and forms come through the outbox, with a position.
@@ -29,13 +30,14 @@ import uvloop
 from benchmarks import evacuation, figures, ground, profiles, sms, zones
 from benchmarks.cluster import list_descendants
 from benchmarks.gateway import serve as serve_gateway
-from benchmarks.night import PROFILED, TIMEOUT_SECONDS, Night
+from benchmarks.night import CHECK_IN_SECONDS, PROFILED, TIMEOUT_SECONDS, Night
 
 READERS = 5000
 STAFF = 20
 SUBSCRIBERS = 100_000
 ADDRESSES, EVACUATED_SHARE, REGISTERED_SHARE = 10_000, 0.1, 0.05
-MAX_P99_SECONDS = {"reader": 0.25, "staff": 1, "form": 2, "emergency": 2, "emergency on screen": 2}
+MAX_P99_SECONDS = {"reader": 0.25, "staff": 1, "form": 2, "emergency": 2, "emergency on screen": 3}
+VITAL = ("door", "team page", "check-in", "address check", "staff", "ticket", "poll", "emergency")
 MAX_MEMORY_MIB = 1024
 
 
@@ -86,7 +88,9 @@ def _count_backlog() -> dict[str, int]:
 async def _run(night: Night, readers: int, rate: int, pid: int) -> None:
     visitors = (*(night.read() for _ in range(readers)), *map(night.work, night.sessions))
     visitors += tuple(itertools.starmap(night.mark_door, enumerate(night.doors)))
+    visitors += tuple(map(night.check_in, range(round(night.end - time.monotonic()) // CHECK_IN_SECONDS)))
     if night.runs_scripts:
+        visitors += (*map(night.follow_alarms, night.sessions), *map(night.renew_ticket, night.sessions))
         visitors += tuple(night.poll() for _ in night.sessions)
         visitors += tuple(map(night.reload, night.sessions, itertools.cycle(["", "signals/"])))
     tasks, before, started = [asyncio.create_task(each) for each in visitors], _measure_cpu(pid), time.monotonic()
@@ -121,6 +125,22 @@ def _renew_keys(request: bytes) -> bytes:
     )
 
 
+def _time_emergencies(night: Night) -> None:
+    """Time each emergency until the last screen showed it, by a request's reference or a report's door."""
+    from boucle.foundation.lifecycle.models import Contribution
+
+    references = dict(Contribution.objects.values_list("contacts__phone", "reference"))
+    for number, sent_at in night.emergencies.items():
+        marks = (f"w{number}w", f"/{references.get(f'06120{number:05}')}/")
+        shown_at = max(
+            next((at for at, html in night.screens[session] if any(mark in html for mark in marks)), math.inf)
+            for session in night.sessions
+        )
+        night.seconds["emergency on screen"].append(shown_at - sent_at)
+        if shown_at == math.inf:
+            night.errors["emergency never on screen"] += 1
+
+
 def _count_results(night: Night) -> dict[str, Any]:
     from boucle.during.cases.models import Case
     from boucle.foundation.lifecycle.models import Contribution
@@ -144,6 +164,8 @@ def _report(night: Night, options: argparse.Namespace) -> None:
     figures.report("forms acknowledged", len(night.acknowledged))
     figures.report("acknowledged, then lost", _count_results(night)["lost"], at_most=0)
     figures.report("forms never accepted", night.abandoned, at_most=0)
+    vital = sum(count for error, count in night.errors.items() if error.startswith(VITAL))
+    figures.report("emergencies, field work, address checks and staff requests refused", vital, at_most=0)
     figures.report("requests refused or unanswered", night.errors.total(), at_most=0)
     share = night.sms_count / min(options.subscribers, options.seconds * sms.RATE)
     figures.report("SMS, of the gateway's rate", 100 * share, "%", at_least=100 * sms.MIN_RATE_SHARE)
@@ -173,6 +195,17 @@ def _evacuate_district(crew: Any, count: int) -> list[str]:
     return [f"{number} {street}" for number, street, _lat, _lon in houses]
 
 
+def _open_shelter(crew: Any) -> str:
+    """Return the link with which volunteers check people in."""
+    from boucle.during.crisis.shelters.actions import opening
+
+    draft = opening.ShelterDraft("Gymnase", "")
+    shelter = opening.open_shelter(room=crew.room, user=crew.mayor, draft=draft, form_key=uuid.uuid4())[0]
+    opening.set_check_in_link(shelter=shelter, user=crew.mayor, is_enabled=True)
+    shelter.refresh_from_db()
+    return f"/shelter/{shelter.pk}/{shelter.link_key}/"
+
+
 def _simulate(options: argparse.Namespace) -> Night:
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
     os.environ["BOUCLE_BEHIND_PROXY"] = "1"
@@ -186,6 +219,7 @@ def _simulate(options: argparse.Namespace) -> Night:
     addresses = _evacuate_district(crew, options.addresses)
     evacuated = addresses[: int(options.addresses * EVACUATED_SHARE)]
     doors = evacuation.form_teams(crew.room, crew.mayor)
+    shelter = _open_shelter(crew)
     sms.seed_subscribers(crew, options.subscribers)
     sessions = [_open_session(crew.mayor) for _ in range(options.staff)]
     with serve_gateway() as gateway:
@@ -201,11 +235,12 @@ def _simulate(options: argparse.Namespace) -> Night:
             port, town = int(server.address.rpartition(":")[2]), crew.room.situation.territory
             end = time.monotonic() + options.seconds
             centre = (town.lat, town.lon)
-            night = Night(
-                port, town.slug, crew.room.pk, end, sessions, centre, options.scripts, addresses, evacuated, doors
-            )
+            places = (addresses, evacuated, doors, shelter)
+            night = Night(port, town.slug, crew.room.pk, end, sessions, centre, options.scripts, *places)
             gc.freeze()  # or collecting Django's objects would pause the generator, and count as the site's delay
             uvloop.run(_run(night, options.readers, options.rate, server.process.pid))
+            if options.scripts:
+                _time_emergencies(night)
             if options.counts:
                 sms.wait_for(lambda: not any(_count_backlog().values()), TIMEOUT_SECONDS)
                 night.end = time.monotonic()

@@ -3,6 +3,7 @@
 import asyncio
 import gzip
 import itertools
+import json
 import random
 import re
 import time
@@ -26,7 +27,12 @@ MARK_SECONDS = 2  # between two doors, for all the teams
 MIN_RETRY_SECONDS, MAX_RETRY_SECONDS = 2, 15  # as in outbox.js
 DRAIN_SECONDS = 300
 EMERGENCY_EVERY = 50  # forms
-WATCHED_EVERY, WATCH_PAUSE_SECONDS = 150, 0.5  # one emergency in that many forms is awaited on a staff screen
+TYPING_SECONDS = 4
+CHECK_IN_SECONDS = 4  # between two households, for all the shelters
+ALARMS_SECONDS, RENEWAL_SECONDS = 0.7, 15  # as in alarms.js
+WATCH_SECONDS = 10  # after the last form
+ALARMS_EVENT = re.compile(r"\nid: (\d+)\ndata: (.*)\n")
+PARSED = ("blank form", "poll", "ticket", "token")
 POLL_SECONDS, RELOAD_SECONDS = 0.5, (1, 1.5)  # as in live.js
 MAP_SECONDS = 10  # as in the overview
 SPREAD_DEGREES = 0.005  # of positions, around the town's centre
@@ -49,11 +55,16 @@ class Night:
     addresses: list[str]
     evacuated: list[str]  # those under the order
     doors: list[str]  # the URLs that teams mark
+    shelter: str  # the URL of its register
     rng: random.Random = field(default_factory=lambda: random.Random(ground.SEED))
     seconds: dict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
     errors: Counter[str] = field(default_factory=Counter)
     samples: dict[str, list[bytes]] = field(default_factory=lambda: defaultdict(list))  # requests, to profile
     acknowledged: set[str] = field(default_factory=set)  # the forms' phone numbers
+    emergencies: dict[int, float] = field(default_factory=dict)  # when each was sent, by the number of its form
+    screens: dict[str, list[tuple[float, str]]] = field(default_factory=lambda: defaultdict(list))  # by session
+    tickets: dict[str, str] = field(default_factory=dict)  # the URL that each screen polls
+    pauses: dict[Stream, int] = field(default_factory=dict)  # what the server asked, when it refused
     abandoned: int = 0  # forms that were still refused long after the end
     memory: float = 0  # at its peak, in MiB
     cpu: dict[str, float] = field(default_factory=dict)  # seconds, by process
@@ -77,13 +88,15 @@ class Night:
         head = [f"{'POST' if form else 'GET'} {url} HTTP/1.1", *(f"{name}: {value}" for name, value in headers.items())]
         raw = "\r\n".join([*head, "", ""]).encode() + body
         label = head[0].removesuffix(" HTTP/1.1")
-        if who not in ("reader", "poll") and len(samples := self.samples[label]) < PROFILED:
+        if who not in ("reader", "poll", "token") and len(samples := self.samples[label]) < PROFILED:
             samples.append(raw)
         try:
             stream[1].write(raw)
             async with asyncio.timeout(TIMEOUT_SECONDS):
-                answer, page = await read_message(stream[0], decodes=who in ("blank form", "poll") or "?part" in url)
+                answer, page = await read_message(stream[0], decodes=who in PARSED)
             status = int(answer[9:12])
+            if pause := re.search(r"retry-after: (\d+)", answer):
+                self.pauses[stream] = int(pause[1])
         except (OSError, EOFError):
             status, page = 0, ""
         self.seconds[who].append(time.monotonic() - started)
@@ -115,14 +128,13 @@ class Night:
         visitor = {"X-Forwarded-For": f"10.{number // 256 % 256}.{number % 256}.1", "Cookie": f"csrftoken={CSRF_TOKEN}"}
         stream = await self.connect()
         if page := await self.request("blank form", stream, url, None, **visitor):
-            await asyncio.sleep(4)
+            await asyncio.sleep(TYPING_SECONDS)
             form = dict(HIDDEN_FIELD.findall(page)) | self.build_answers(number)
             who = "emergency" if form["what"] == "danger" else "form"
-            sent_at = time.monotonic()
+            if who == "emergency":
+                self.emergencies[number] = time.monotonic()
             if await self.submit(who, stream, url, form, **visitor):
                 self.acknowledged.add(form["phone"])
-                if number % WATCHED_EVERY == 1:
-                    await self.wait_on_screen(await self.connect(), f"w{number}w", sent_at)
         stream[1].close()
 
     def build_answers(self, number: int) -> dict[str, Any]:
@@ -137,11 +149,9 @@ class Night:
         answers |= {"text": " ".join(self.rng.sample(ground.PHRASES, 2)), "address": self.rng.choice(self.addresses)}
         if self.runs_scripts:
             answers["lat"], answers["lon"] = (each + self.rng.uniform(-1, 1) * SPREAD_DEGREES for each in self.centre)
-        if number % WATCHED_EVERY == 1:
-            answers["text"] = f"Porte w{number}w bloquée. {answers['text']}"
         answers |= {"what": "need", "theme": "manger"} if path == REQUEST else {"what": "information"}
         if number % EMERGENCY_EVERY == 1:
-            answers["what"] = "danger"
+            answers |= {"what": "danger", "address": f"{answers['address']}, porte w{number}w"}
         return answers
 
     async def submit(self, who: str, stream: Stream, url: str, form: dict[str, Any], **headers: str) -> bool:
@@ -155,9 +165,10 @@ class Night:
             if time.monotonic() > self.end + DRAIN_SECONDS:
                 self.abandoned += 1
                 return False
-            await asyncio.sleep(pause * self.rng.uniform(0.5, 1))
+            await asyncio.sleep(self.pauses.pop(stream, None) or pause * self.rng.uniform(0.5, 1))
             pause = min(2 * pause, MAX_RETRY_SECONDS)
             stream = await self.connect()
+            await self.request("token", stream, "/offline/token/", Cookie=f"csrftoken={CSRF_TOKEN}")
         stream[1].close()
         return True
 
@@ -171,19 +182,38 @@ class Night:
         await self.request("team page", stream, f"{url.rsplit('/', 2)[0]}/")
         stream[1].close()
 
-    async def wait_on_screen(self, stream: Stream, word: str, sent_at: float) -> None:
-        """Look for `word` at the overview's next reload. If it is not there, search for it."""
-        await asyncio.sleep(self.rng.uniform(0, sum(RELOAD_SECONDS) / 2))
-        url = f"/room/{self.room}/?part=1"
-        headers = build_reload_headers(self.sessions[0])
-        while f"Porte {word}" not in (await self.request("staff search", stream, url, None, **headers) or ""):
-            url = f"/room/{self.room}/signals/?part&q={word}"
-            if time.monotonic() - sent_at > TIMEOUT_SECONDS:
-                self.errors["emergency never on screen"] += 1
-                break
-            await asyncio.sleep(WATCH_PAUSE_SECONDS)
-        self.seconds["emergency on screen"].append(time.monotonic() - sent_at)
+    async def follow_alarms(self, session: str) -> None:
+        """Poll as alarms.js does, and keep what each screen showed, and when."""
+        stream, version, shown = await self.connect(), "0", self.screens[session]
+        while self.is_sending:
+            url = self.tickets.get(session)
+            answer = url and await self.request("poll", stream, f"{url}?after={version}")
+            if event := ALARMS_EVENT.search(answer or ""):
+                version = event[1]
+                shown.append((time.monotonic(), json.loads(event[2])["html"]))
+            await asyncio.sleep(ALARMS_SECONDS)
         stream[1].close()
+
+    async def renew_ticket(self, session: str) -> None:
+        while self.is_sending:
+            stream = await self.connect()
+            if answer := await self.request("ticket", stream, "/open-items/alarms/", Cookie=f"sessionid={session}"):
+                self.tickets[session] = json.loads(answer)["poll"]
+            stream[1].close()
+            await asyncio.sleep(RENEWAL_SECONDS)
+
+    @property
+    def is_sending(self) -> bool:
+        """Whether an emergency may still have to reach the screens."""
+        return time.monotonic() < self.end + TYPING_SECONDS + WATCH_SECONDS
+
+    async def check_in(self, number: int) -> None:
+        """A volunteer registers a household with the shelter's link."""
+        await asyncio.sleep(number * CHECK_IN_SECONDS)
+        surname = "".join(self.rng.choices(zones.SYLLABLES, k=4)).title()
+        form = {"form_key": uuid.uuid4(), "name": f"{self.rng.choice(FIRST_NAMES)} {surname}", "size": 2}
+        form |= {"address": self.rng.choice(self.evacuated), "csrfmiddlewaretoken": CSRF_TOKEN}
+        await self.submit("check-in", await self.connect(), self.shelter, form, Cookie=f"csrftoken={CSRF_TOKEN}")
 
     async def poll(self) -> None:
         from boucle.during.crisis.models import Room

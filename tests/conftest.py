@@ -24,6 +24,7 @@ from playwright.sync_api import Browser, ConsoleMessage, Page, Request, Response
 from pytest_django import DjangoDbBlocker
 from pytest_django.live_server_helper import LiveServer
 
+from boucle.during.crisis.open_items import alarms
 from config import translations
 from tests import commits, engines, scenes, whitespace
 from tests.front import front  # noqa: F401  # fixture
@@ -346,6 +347,7 @@ def forgotten_places() -> None:
     revision_cache.entries.clear()
     fragments.get_slot.cache_clear()
     live_queries.buffers.clear()
+    alarms.forget()
 
 
 @pytest.fixture

@@ -14,6 +14,8 @@ from tests.journeys import servers
 from tests.standby import simulation
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
+# They would change what the story checks afterwards.
+LEFT_OUT = ("drop_task", "end_signal", "merge_signals", "order_a_street")
 
 
 @pytest.fixture
@@ -95,9 +97,7 @@ def work_on_both_sides(town):
     for name in ("check_in", "sign_report", "start_crisis"):
         assert town.operate(town.site, name)
     for name in simulation.OPERATIONS:
-        assert name in ("drop_task", "end_signal", "merge_signals", "order_a_street") or town.operate(
-            town.laptop, name
-        ), name
+        assert name in LEFT_OUT or town.operate(town.laptop, name), name
     for side in (town.site, town.laptop):
         assert town.operate(side, "shelter_the_same_family")
     town.operate(town.laptop, "correct_first_message")

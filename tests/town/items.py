@@ -1,10 +1,12 @@
 """The fifth check: everybody who awaits help has an open item, and the stored items equal their rebuild."""
 
+import json
 from datetime import timedelta
 
 from django.urls import reverse
 from lxml import html
 
+from boucle.during.crisis.open_items import alarms
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from tests import commits
@@ -42,14 +44,24 @@ def check_late_team(town: Town, crisis: Situation, name: str) -> None:
     """Send a team to a household that has just called for help. It waits again once that team is late."""
     secretary = town.secretaries[crisis.territory]
     [row] = [each for each in _list_rows(town, crisis, "waiting") if name in _read(each)]
+    path = row.xpath("string(.//a/@href)")
+    assert _count_alarms(crisis, path), f"The call of {name} is not on every staff page."
     town.note(f"Staff send a team to {name}.")
-    page = secretary.click(secretary.get(row.xpath("string(.//a/@href)")), "Envoyer une équipe")
+    url = reverse("crisis:alarms", query={"page": path})  # what the page's script does
+    secretary.post(url, {"csrfmiddlewaretoken": json.loads(secretary.get(url).content)["token"]})
+    assert not _count_alarms(crisis, path), f"The call of {name} was opened, and is still on every staff page."
+    page = secretary.click(secretary.get(path), "Envoyer une équipe")
     submit(secretary, page, do="task", title="Y aller en barque", to="Pompiers")
     _check_tab(town, crisis, name, "ongoing")
     town.note("The team gives no news for hours.")
     with clock.freeze(clock.now() + TOO_LONG):
         _check_tab(town, crisis, name, "waiting")
         check_stored()
+
+
+def _count_alarms(crisis: Situation, path: str) -> int:
+    with commits.uncounted():
+        return len(alarms.list_on_page(alarms.Audience((crisis.territory_id,), 0, "fr"), path))
 
 
 def _check_tab(town: Town, crisis: Situation, name: str, true: str) -> None:

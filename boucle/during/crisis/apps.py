@@ -275,13 +275,17 @@ def _register_source_tasks() -> None:
 
 
 def _register_escalation_tasks() -> None:
+    from boucle.during.crisis.open_items import alarms
     from boucle.during.crisis.open_items.actions import escalation, screening
     from boucle.during.crisis.workspace import item_kinds
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+    from boucle.foundation.live import snapshots
     from boucle.foundation.open_items import actions as open_items_actions
     from boucle.foundation.open_items import registry
 
     registry.PROVIDERS.append(item_kinds.list_kinds)
+    snapshots.PROVIDERS[alarms.PROVIDER] = alarms.build_snapshot
+    register_periodic(PeriodicTask("opened emergencies", DAY_SECONDS, open_items_actions.purge_openings))
     register_periodic(PeriodicTask("open items", 15 * MINUTE_SECONDS, open_items_actions.reconcile, threads=1))
     register_periodic(PeriodicTask("new emergencies", 5, escalation.escalate_emergencies, is_urgent=True))
     register_periodic(PeriodicTask("unattended items", MINUTE_SECONDS, escalation.escalate_items))

@@ -40,6 +40,7 @@ from boucle.during.crisis.teams import views as teams_views
 from boucle.during.crisis.teams.views import resource_list
 from boucle.during.crisis.workspace.views import board, start
 from boucle.during.crisis.workspace.views import handover as handover_views
+from boucle.during.crisis.workspace.views.alarms import follow_alarms
 from boucle.during.crisis.workspace.views.open_items import open_item_list, work_list
 from boucle.foundation.offline import views as views_offline
 from boucle.foundation.offline.views import serve_worker
@@ -59,6 +60,7 @@ patterns = [  # staff routes
     path("open-items/", open_item_list, name="open_items"),
     path("room/<int:number>/", board.room_dashboard, name="board"),
     path("room/<int:number>/communes/", group_views.group_board, name="group_board"),
+    path("open-items/alarms/", follow_alarms, name="alarms"),
     path("open-items/escalated/", group_views.escalated_list, name="escalated"),
     # Workspace
     path("t/<slug:slug>/crisis/new/", start.start_crisis, name="start"),

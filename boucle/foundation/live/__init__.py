@@ -4,6 +4,8 @@ A write publishes a numbered event on a channel, in the same transaction. A page
 name) for later events. Responses use the server-sent events format but end at once with a retry delay, so a page holds
 no thread or connection, works through any proxy and resumes after an outage.
 
+A channel of `snapshots` carries a state instead, and is polled in the same way.
+
 A live page puts `{% include "live/status.html" %}` in its `scripts` block. It then shows when it is stale (no network,
 no response, server error, signed out), recovers by itself, and may use these attributes.
 

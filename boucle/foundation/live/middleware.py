@@ -9,7 +9,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.page_cache import Application
 from boucle.foundation.core.page_cache.cache_control import StartResponse
 from boucle.foundation.core.params import parse_int
-from boucle.foundation.live import queries
+from boucle.foundation.live import queries, snapshots
 
 PREFIX = "/live/"
 UNAVAILABLE_EVENT = b"event: unavailable\ndata: {}\nretry: 3000\n\n"
@@ -36,7 +36,11 @@ def is_poll(environ: dict[str, Any]) -> bool:
 def answer_from_memory(environ: dict[str, Any], start: StartResponse) -> bytes | None:
     """Answer a poll without the database, or return None if its channel must be read again."""
     ticket = _find_ticket(environ)
-    return _answer(ticket, environ, start, can_read=False) if ticket and queries.is_buffered(ticket.channel) else None
+    return _answer(ticket, environ, start, can_read=False) if ticket and _is_buffered(ticket.channel) else None
+
+
+def _is_buffered(channel: str) -> bool:
+    return snapshots.is_buffered(channel) if snapshots.is_snapshot(channel) else queries.is_buffered(channel)
 
 
 def _find_ticket(environ: dict[str, Any]) -> queries.Ticket | None:
@@ -61,8 +65,9 @@ def build_poll_body(ticket: queries.Ticket, last: str, query: str, *, can_read: 
     if ticket.expires_at < clock.now().timestamp():
         return queries.EXPIRED_EVENT
     seen = last or query.removeprefix("after=")
+    render = snapshots.render if snapshots.is_snapshot(ticket.channel) else queries.render_events
     try:
-        return queries.render_events(ticket.channel, parse_int(seen, 0), can_read=can_read)
+        return render(ticket.channel, parse_int(seen, 0), can_read=can_read)
     except DatabaseError:
         connection.close()
         return UNAVAILABLE_EVENT

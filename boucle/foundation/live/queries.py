@@ -50,7 +50,11 @@ def sign_ticket(channel: str, *, is_short_lived: bool = False) -> str:
     if not is_short_lived:
         return TICKET_SIGNER.sign(channel)
     end = (int(clock.now().timestamp()) // TICKET_PERIOD_SECONDS + 2) * TICKET_PERIOD_SECONDS
-    return TICKET_SIGNER.sign(f"{channel}~{end}")
+    return sign_ticket_until(channel, end)
+
+
+def sign_ticket_until(channel: str, unix_time: int) -> str:
+    return TICKET_SIGNER.sign(f"{channel}~{unix_time}")
 
 
 @lru_cache(maxsize=4096)

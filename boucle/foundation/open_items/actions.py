@@ -4,7 +4,7 @@ import hashlib
 import logging
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import cache, partial
 from typing import Any
@@ -16,7 +16,7 @@ from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, django_internals
 from boucle.foundation.core.id_queries import IdQuery, pack_ids
 from boucle.foundation.open_items import queries, registry
-from boucle.foundation.open_items.models import Change, Item
+from boucle.foundation.open_items.models import Change, Item, Opening
 from boucle.foundation.open_items.registry import Watch
 
 PREFIX = "open_items_on_"
@@ -178,6 +178,26 @@ def postpone(times: Mapping[Item, datetime | None]) -> None:
         with transaction.atomic():
             _lock()
             core_actions.bulk_update(items[start : start + BATCH_SIZE], ["remind_at", "examined_at"])
+
+
+@transaction.atomic
+def record_opening(items: Sequence[Item]) -> None:
+    """Record that somebody has opened these items. That covers the items that repeat them."""
+    cases = [item.case_id for item in items if item.case_id]
+    territories = [item.territory_id for item in items]
+    related = Item.objects.filter(case_id__in=cases, territory__in=territories, is_repeat=True)
+    openings = {
+        item.key: Opening(key=item.key, rank=item.rank, attend_at=item.attend_at)
+        for item in (*related, *items)
+        if item.attend_at
+    }
+    Opening.objects.bulk_create(
+        openings.values(), update_conflicts=True, unique_fields=["key"], update_fields=["rank", "attend_at"]
+    )
+
+
+def purge_openings() -> int:
+    return Opening.objects.exclude(key__in=Item.objects.values("key")).delete()[0]
 
 
 def _iter_batches() -> Iterator[queries.Records]:

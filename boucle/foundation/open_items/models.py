@@ -1,4 +1,4 @@
-"""The items, and the changes that they do not reflect yet. Both can be rebuilt from other tables."""
+"""The items and the changes that they do not reflect yet, which can both be rebuilt; and which were opened."""
 
 from datetime import UTC, datetime
 from typing import Any
@@ -66,6 +66,17 @@ class Item(models.Model):
 
     def list_attend_times(self) -> list[datetime]:
         return [datetime.fromisoformat(each) for each in self.attend_times.split()]
+
+
+class Opening(models.Model):
+    """A member opened an emergency's page. That holds until the item gets graver, or needs attention afresh."""
+
+    key = models.CharField(max_length=60, unique=True)  # the item's
+    rank = models.PositiveSmallIntegerField()  # the item's, at the time
+    attend_at = models.DateTimeField()  # the item's, at the time
+
+    class Meta:
+        ordering = ["id"]
 
 
 class Change(models.Model):

@@ -9,12 +9,12 @@ from types import SimpleNamespace
 from typing import Any
 
 from django.db import connection
-from django.db.models import Case, Q, QuerySet, When
+from django.db.models import Case, Exists, OuterRef, Q, QuerySet, When
 
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.id_queries import IdQuery, match_ids, pack_ids
 from boucle.foundation.open_items import engine, events, registry
-from boucle.foundation.open_items.models import NEVER, Change, Item
+from boucle.foundation.open_items.models import NEVER, Change, Item, Opening
 from boucle.foundation.open_items.registry import Facts, Kind, Watch
 
 Records = Mapping[str, Collection[int]]  # ids, by kind
@@ -48,6 +48,13 @@ def select_open_at(now: datetime) -> QuerySet[Item]:
     has_opened = Q(opens_at=None) | Q(opens_at__lte=now)
     has_not_closed = Q(closes_at=None) | Q(closes_at__gt=now)
     return Item.objects.filter(has_opened, has_not_closed, is_repeat=False)
+
+
+def select_unopened_at(now: datetime) -> QuerySet[Item]:
+    """Select the emergencies that need attention, and whose page nobody has opened since they do."""
+    openings = Opening.objects.filter(key=OuterRef("key"), rank__lte=OuterRef("rank"))
+    was_opened = Exists(openings.filter(attend_at__gte=OuterRef("attend_at")))
+    return select_open_at(now).filter(~was_opened, is_urgent=True, wakes=True, attend_at__lte=now)
 
 
 def has_changes() -> bool:

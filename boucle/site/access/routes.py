@@ -186,7 +186,7 @@ FOR_COORDINATORS = frozenset({"library:enquiry", "moderation:dashboard"})
 ON_LAPTOP = {
     "": "account_logout",
     "crisis": (
-        "acknowledge_entry act_on_signal act_on_zone add_line_files add_party alert_calls begin_report call "
+        "acknowledge_entry act_on_signal act_on_zone add_line_files add_party alarms alert_calls begin_report call "
         "change_alert change_order check_address confirm_signal confirm_subscription decide_alert declare deny_signal "
         "door door_streets doors end_notice end_order escalated evacuate_now field_staff follow follow_line give_order "
         "handover "

@@ -130,6 +130,11 @@ def load_rows(stored: Sequence[Item], situation_id: int | None, *, by_household:
     ]
 
 
+def list_bare_rows(stored: Sequence[Item]) -> list[RankedItem]:
+    """Like `load_rows`, without loading who was notified."""
+    return [RankedItem(item, row, row.rank, escalation=None, is_elsewhere=False) for row, item in describe(stored)]
+
+
 def rank_items(groups: Iterable[Any]) -> list[RankedItem]:
     """Return the rows of these `ItemGroup`s, gravest first. A household keeps only its gravest."""
     rows: list[RankedItem] = [row for group in groups for row in group.rows]

@@ -47,7 +47,7 @@ def select_items(situation: Situation | None = None, user: accounts_queries.AnyU
     """
     items = stored_queries.select_current()
     if user is not None:
-        items = items.filter(_match_visible(list_visible_territory_ids(user), is_in_crisis=situation is not None))
+        items = items.filter(match_visible(list_visible_territory_ids(user), is_in_crisis=situation is not None))
     return items.filter(
         _match_in_crisis(situation.pk, _find_served_territory(situation)) if situation else match_real()
     )
@@ -134,7 +134,7 @@ def _withhold_title(row: RankedItem) -> RankedItem:
     return replace(row, item=replace(row.item, title=row.item.discreet_title or row.item.title))
 
 
-def _match_visible(territory_ids: list[int], *, is_in_crisis: bool) -> Q:
+def match_visible(territory_ids: list[int], *, is_in_crisis: bool) -> Q:
     granting = select_granting(territory_ids, GroupAccess.NAMES)
     if is_in_crisis:
         return Q(territory__in=granting)

@@ -1,0 +1,139 @@
+"""The emergencies that nobody has opened yet, as every staff page shows them.
+
+They ride on a poll, which an overloaded server still answers at once. Pages that see the same territories share it, so
+it holds only what an observer may read: no name and no message, and so nothing for the access logs.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime
+from functools import lru_cache
+from typing import Any, NamedTuple, Self
+from urllib.parse import urlsplit
+
+from django.db.models import Q, QuerySet
+from django.template.loader import render_to_string
+from django.urls import reverse
+
+from boucle.during.crisis.open_items import ranking, worklist
+from boucle.foundation.core import clock, fast_select, languages
+from boucle.foundation.live import snapshots
+from boucle.foundation.open_items import queries as stored_queries
+from boucle.foundation.open_items.enums import Rank
+from boucle.foundation.open_items.models import Item
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.enums import GroupAccess
+
+PROVIDER = "alarms"
+MAX_ROWS = 4  # one of which is kept for what is not a declared danger
+MAX_REMEMBERED_PATHS = 20_000
+
+_paths: dict[tuple[int, str], str] = {}  # by an item's id and key: a stored item is replaced, never changed
+
+
+class Alarm(NamedTuple):
+    pk: int
+    key: str
+    rank: int
+
+
+@dataclass(frozen=True)
+class Audience:
+    territory_ids: tuple[int, ...]
+    exercise_id: int  # whose pages they are on, or 0
+    language: str
+
+    @property
+    def channel(self) -> str:
+        numbers = "-".join(map(str, (self.exercise_id, *self.territory_ids)))
+        return f"{PROVIDER}{snapshots.SEPARATOR}{self.language}-{numbers}"
+
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        language, exercise_id, *territory_ids = text.split("-")
+        return cls(tuple(map(int, territory_ids)), int(exercise_id), language)
+
+
+def build_snapshot(argument: str) -> dict[str, Any]:
+    audience = Audience.parse(argument)
+    alarms = list_alarms(audience)
+    if not alarms:
+        return {"html": "", "keys": []}
+    shown = _choose_shown(alarms)
+    html = _render(audience, shown, len(alarms), clock.now().replace(second=0, microsecond=0))
+    return {"html": html, "keys": [f"{each.key}/{each.rank}" for each in shown]}
+
+
+def list_alarms(audience: Audience) -> list[Alarm]:
+    """Return them with the last to arrive or change first."""
+    rows = _list_rows(audience.territory_ids, audience.exercise_id, now=stored_queries.start_reading())
+    return [Alarm(*row) for row in rows]
+
+
+def list_on_page(audience: Audience, path: str) -> list[Item]:
+    """Return the unopened emergencies that are dealt with on this page."""
+    alarms = list_alarms(audience)
+    if len(_paths) > MAX_REMEMBERED_PATHS:
+        _paths.clear()
+    unknown = [each.pk for each in alarms if (each.pk, each.key) not in _paths]
+    for row, item in ranking.describe(_load_items(ids=unknown) if unknown else []):
+        _paths[row.pk, row.key] = urlsplit(item.url).path
+    ids = [each.pk for each in alarms if _paths.get((each.pk, each.key)) == path]
+    return _load_items(ids=ids) if ids else []
+
+
+def forget() -> None:
+    """Empty this process's memory, for a database that numbers its items afresh."""
+    _paths.clear()
+    _render.cache_clear()
+    snapshots.get_snapshot.cache_clear()
+
+
+def _choose_shown(alarms: list[Alarm]) -> tuple[Alarm, ...]:
+    """A rush of lifts or of guesses must not hide a declared danger, nor old dangers hide anything new."""
+    dangers = [each for each in alarms if each.rank == Rank.DANGER][: MAX_ROWS - 1]
+    others = [each for each in alarms if each.rank != Rank.DANGER]
+    return (*dangers, *others[: MAX_ROWS - len(dangers)])
+
+
+@lru_cache(maxsize=64)
+def _render(audience: Audience, shown: tuple[Alarm, ...], count: int, minute: datetime) -> str:
+    """`minute` only renews the words, which may change while their item does not."""
+    order = [each.pk for each in shown]
+    stored = sorted(_load_items(ids=order), key=lambda item: order.index(item.pk))
+    with languages.use_language(audience.language):
+        lines = [_build_line(row, audience) for row in ranking.list_bare_rows(stored)]
+        list_url = reverse("crisis:open_items")
+        if audience.exercise_id:
+            list_url = reverse("crisis:signals", args=[audience.exercise_id])
+        context = {"lines": lines, "others": count - len(lines), "list_url": list_url}
+        return render_to_string("crisis/open_items/alarms.html", context)
+
+
+def _build_line(row: ranking.RankedItem, audience: Audience) -> dict[str, Any]:
+    is_readable = row.stored.commune_id is None or _is_granted(audience, row.stored.territory_id)
+    situation = row.stored.situation_id and fast_select.get_by_unique_field(Situation, "id", row.stored.situation_id)
+    return {
+        "row": row,
+        "title": row.item.discreet_title or row.item.title,
+        # The group's room would refuse a commune's staff.
+        "url": row.item.url.partition("#")[0] if is_readable else reverse("crisis:escalated"),
+        "crisis": situation.name if situation else "",
+        "is_exercise": row.stored.situation_id == audience.exercise_id,
+    }
+
+
+def _is_granted(audience: Audience, territory_id: int) -> bool:
+    return worklist.select_granting(audience.territory_ids, GroupAccess.NAMES).filter(inside=territory_id).exists()
+
+
+@fast_select.cache_sql
+def _list_rows(territory_ids: tuple[int, ...], exercise_id: int, *, now: datetime) -> QuerySet[Item, Any]:
+    is_visible = worklist.match_visible(list(territory_ids), is_in_crisis=False)
+    is_relevant = worklist.match_real() | Q(situation=exercise_id)
+    items = stored_queries.select_unopened_at(now).filter(worklist.IS_EMERGENCY, is_visible, is_relevant)
+    return items.order_by("-pk").values_list("pk", "key", "rank")
+
+
+@fast_select.cache_sql
+def _load_items(*, ids: list[int]) -> QuerySet[Item]:
+    return Item.objects.filter(pk__in=ids)
