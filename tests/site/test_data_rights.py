@@ -1,5 +1,6 @@
 """Requests that cross from a village to its group, the resident's page, the officer's file and the notices."""
 
+import re
 from io import BytesIO
 from types import SimpleNamespace
 
@@ -12,6 +13,8 @@ from pypdf import PdfReader
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.models import LogEntry
+from boucle.during.mutual_aid.register import actions as register_actions
+from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, languages
 from boucle.foundation.messages.jobs import send_all_due
@@ -135,3 +138,32 @@ def test_the_accessibility_statement_takes_the_towns_date_and_plans():
     page = Client().get(reverse("site:accessibility"))
     assert "2 mars 2026." in " ".join(read_main(page).text.split())
     assert 'href="https://example.org/schema"' in page.text and 'href="https://example.org/2026"' in page.text
+
+
+def test_a_request_reaches_the_groups_log_for_somebody_who_is_only_in_the_villages_register():
+    hosting = groups.hosting()
+    group, village = hosting.group, hosting.limonest
+    room = crisis_actions.get_or_create_room(situations.situation(group.place, by=group.lead))
+    crew = SimpleNamespace(room=room, mayor=group.lead)
+    person = ListedPerson(canary.NAME, phones=(canary.E164,))
+    register_actions.import_people(territory=village.place, user=village.lead, people=[person])
+    canary.write_entry(crew, f"{canary.NAME} appelée, son concentrateur tient 4 heures.")
+    cousin = canary.write_entry(crew, f"La famille {canary.NAME.split()[-1]} prête sa barque")
+    client = client_for(village.lead)
+    found = submit(client, reverse("site:person_data", args=[village.place.slug]), who=canary.PHONE)
+    assert group.place.name in read_main(found).text and "concentrateur" not in found.text
+    submit(client, submit(client, found, do="review"), do="erase")
+    assert not LogEntry.objects.filter(text__contains=canary.NAME).exists()
+    assert LogEntry.objects.get(pk=cousin.pk).text == cousin.text
+
+
+def test_the_residents_page_gives_whole_sentences_and_no_internal_value():
+    crew = rooms.crew()
+    about_her = f"{canary.NAME} a été vue ce matin {'par une équipe, ' * 9}et sa dialyse est reportée à jeudi."
+    canary.write_entry(crew, f"{about_her} Yves Brochard prête sa barque.")
+    canary.live_through_a_crisis(crew)
+    client = client_for(crew.mayor)
+    found = submit(client, reverse("site:person_data", args=[crew.room.situation.territory.slug]), who=canary.PHONE)
+    text = read_main(submit(client, found, do="print", keys=True)).text
+    assert about_her in text and "Brochard" not in text
+    assert not re.search(r"[0-9a-f]{32}| · (fr|other) · ", text)

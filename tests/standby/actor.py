@@ -129,6 +129,9 @@ class Actor:
     def delete(self, label, filters):
         return columns.delete(stored_labels.get_model(label).objects.filter(**filters))
 
+    def erase(self, label, filters):
+        return columns.delete(stored_labels.get_model(label).objects.filter(**filters))
+
     def blank(self, label, filters):
         return columns.blank(stored_labels.get_model(label).objects.filter(**filters))
 

@@ -171,7 +171,9 @@ def check_lost_server(town):
     assert site.call("blank", "watch.LogEntry", {"text": masked})
     member = site.call("create", "accounts.User", {"email": "renfort@example.org", "name": "Renfort"})
     town.open_crisis("Tempête")
+    erased.append(site.call("create", "lifecycle.Contact", contact | {"name": "Entre la sauvegarde et la copie"}))
     town.exchange()
+    assert site.call("erase", "lifecycle.Contact", {"pk": erased[2]})  # only the laptop still has it
     town.press("take_over")
     for name in ("write_line", "take_call", "create_task", "send_alert", "check_in"):
         [(household, *_), *_] = town.operate(laptop, name)
@@ -196,6 +198,9 @@ def check_lost_server(town):
     assert site.call("select", "accounts.User", "password", {"name": "Mayor"}) == ["a hash that stays at home"]
     assert site.call("select", "lifecycle.Contact", "name", {"pk__in": erased}) == []
     assert site.call("select", "watch.LogEntry", "pk", {"text": masked}) == []
+    notes = site.call("select", "watch.LogEntry", "text", {"text__contains": "récupérées sur"})
+    for first, last, *former in (map(int, re.findall(r"\d+", note)) for note in notes):
+        assert not former or former[1] - former[0] == last - first, notes
     assert site.call("select", "standby.RestorePoint", "pk", {}) == []
     assert len(list(Path(laptop.environment["BOUCLE_DATA"]).glob("kept/*.tar.gz"))) >= 2
 

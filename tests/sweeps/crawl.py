@@ -16,8 +16,10 @@ from urllib.parse import parse_qs, urldefrag, urlencode, urljoin, urlsplit
 from django.conf import settings
 from django.core.cache import cache
 from django.db import transaction
+from django.db.models import Max
 from django.test import Client
 
+from boucle.during.crisis.models import LogEntry
 from boucle.foundation.core import clock
 from boucle.foundation.live import fragments
 from boucle.foundation.live import queries as live_queries
@@ -86,6 +88,7 @@ class Crawl:
     offered: Counter = field(default_factory=Counter)  # by kind of button; and kinds, by route
     done: set = field(default_factory=set)  # the kinds of button that had an effect
     endings: list[tuple] = field(default_factory=list)  # a press, what it took back, and what a restore gives again
+    false_alarms: list[str] = field(default_factory=list)  # the log entries that calm words made look urgent
     to_try: dict = field(default_factory=dict)  # by client: a button of each route
 
     def run(self, walks):
@@ -203,10 +206,15 @@ class Crawl:
 
     def _press(self, offer, depth):
         inbox = inboxes.Inbox()
+        last_entry = LogEntry.objects.aggregate(last=Max("pk", default=0))["last"]
         for form, exchange in filling.submit(offer.client, offer.form, offer.button, offer.kind[0]):
             self.posts.append(_summarize(offer, form, exchange))
         if exchange.is_refused:
             return None
+        if LogEntry._meta.db_table in exchange.tables:
+            older = LogEntry.objects.filter(pk__lte=last_entry).values("text")  # a correction may repeat one
+            asked = LogEntry.objects.filter(is_danger_asked=True, pk__gt=last_entry).exclude(text__in=older)
+            self.false_alarms += [f"{self.posts[-1]}: {each.text}" for each in asked]
         pressed = self.posts[-1], exposure.read_after(exchange.tables)
         if exchange.tables or not exchange.location:
             self.done.add(offer.kind)

@@ -62,6 +62,10 @@ def test_no_button_is_forbidden_to_whoever_is_shown_it(crawl):
     assert sorted({str(request) for request in crawl.posts if request.status == 403}) == []
 
 
+def test_no_line_that_boucle_writes_in_the_log_is_taken_for_a_danger(crawl):
+    assert sorted(set(crawl.false_alarms)) == []
+
+
 def test_the_exceptions_are_few_and_still_needed(crawl):
     without_page, out_of_reach = routes.list_named(NOT_FROM_A_PAGE), routes.list_named(OUT_OF_REACH)
     taking_post = routes.list_routes("POST").keys()

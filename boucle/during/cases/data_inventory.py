@@ -51,6 +51,7 @@ declare(
         holds=[IN_DANGER, Hold(lambda: IS_FOLLOWED, _("Needed until the crisis closes"))],
         expired=erasure.match_expired_cases,
         situation="situation",
+        outcome="status",
     ),
     Purge("health notes of victims", erasure.purge_health_notes),
 )

@@ -123,9 +123,11 @@ def _register_callers() -> None:
 def _register_redaction() -> None:
     from boucle.during.crisis.log.actions import redaction
     from boucle.during.crisis.models import LogEntry
-    from boucle.foundation.personal_data.events import masked
+    from boucle.during.crisis.signals.actions import outcomes
+    from boucle.foundation.personal_data.events import erasure_replayed, masked
 
     masked.connect(redaction.refresh_logs, sender=LogEntry)
+    erasure_replayed.connect(outcomes.end_erased_emergencies)
 
 
 def _register_people() -> None:

@@ -3,3 +3,6 @@
 from django.dispatch import Signal
 
 masked = Signal()  # sender: a model; `ids`: its rows that lost words, whose caches and indexes are now stale
+# A finished erasure was applied to a database in which the person's emergency may still be open. Nobody could act on
+# it without their details. `outcomes`: by role key, then by the value of its `outcome` column, the erased rows.
+erasure_replayed = Signal()

@@ -24,6 +24,8 @@ DETAILS = _("What is written")
 PHOTO = _("A photo, which you can ask for")
 # They repeat another column in the form that a search needs, or are a device's keys.
 TECHNICAL = {"key", "name_key", "address_parts", "door", "push_keys", "undo", "reviewed_sensitivities"}
+HASHES = {"watch.Message": "author"}
+TECHNICAL_KEYS = {"territory", "language", "topic", "theme"}  # codes, in the stored content of a form
 LABEL_OF = {name: label for label, names in LABELS.items() for name in names.split()}
 
 
@@ -66,7 +68,7 @@ def _find_date(row: models.Model) -> datetime | None:
 
 def _iter_facts(row: models.Model) -> Iterator[tuple[str, str]]:
     table = registry.TABLES.get(stored_labels.get_label(row), registry.Table(""))
-    declared = set(f"{table.personal} {table.text}".split()) - TECHNICAL
+    declared = set(f"{table.personal} {table.text}".split()) - TECHNICAL - {HASHES.get(table.model)}
     for column in row._meta.concrete_fields:
         is_status = bool(column.choices) and column.name in LABEL_OF
         if is_status or column.name in declared:
@@ -77,5 +79,7 @@ def _list_values(row: models.Model, column: Any) -> list[str]:
     value = getattr(row, f"get_{column.name}_display")() if column.choices else getattr(row, column.attname)
     if isinstance(column, models.BinaryField):
         return [str(PHOTO)] if value else []
+    if isinstance(value, dict):
+        value = {key: each for key, each in value.items() if key not in TECHNICAL_KEYS}
     texts = engine.list_strings(value) if isinstance(value, dict | list) else [str(value or "")]
     return [each for each in texts if each not in ("", engine.MASK)]

@@ -19,7 +19,8 @@ from boucle.foundation.territories.queries import select_granting_ids
 
 MAX_RESULTS = 450  # of records, and of mentions: a form can post 1,000 fields
 MAX_FOLLOWED = 5  # with more people than this, their other numbers and spellings are not looked up
-EXCERPT_MARGIN = 80
+EXCERPT_MARGIN = 80  # what follows a name is often still about that person
+SENTENCE_BREAK = re.compile(r"(?<=\w{4}[.!?])\s+|\n+")  # not after “M.” or “Mme.”
 DETAILS = ("name", "phone", "email", "address")
 
 
@@ -273,9 +274,11 @@ def list_own_rows(results: Sequence[Result]) -> set[tuple[str, int]]:
 
 
 def _cut(text: str, spans: Sequence[engine.Span]) -> str:
-    start = max(0, spans[0][0] - EXCERPT_MARGIN)
-    end = spans[-1][1] + EXCERPT_MARGIN
-    return f"{'…' if start else ''}{text[start:end]}{'…' if text[end:] else ''}"
+    """Keep whole sentences around the mentions: the person who asks for their data reads this excerpt."""
+    breaks = [0, *(found.end() for found in SENTENCE_BREAK.finditer(text)), len(text)]
+    start = max(each for each in breaks if each <= spans[0][0])
+    end = min(each for each in breaks if each >= min(len(text), spans[-1][1] + EXCERPT_MARGIN))
+    return f"{'…' if start else ''}{text[start:end].strip()}{'…' if text[end:] else ''}"
 
 
 def _select_inside(territory: Territory) -> Any:

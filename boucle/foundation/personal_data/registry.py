@@ -81,6 +81,7 @@ class Role:
     expired: Callable[[], Q] | None = None
     has_own_purge: bool = False  # if True, expiry only masks the person in the archives
     situation: str = ""  # path of the crisis whose archives may mention the person
+    outcome: str = ""  # the column that says how the record ended, which the replay of its erasure gives back
     imported_list: ImportedList | None = None  # an erased person is kept out of this list's imports
 
     @property

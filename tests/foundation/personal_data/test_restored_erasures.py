@@ -4,16 +4,22 @@ from contextlib import contextmanager
 
 import pytest
 from django.db import transaction
+from django.utils import translation
 
+from boucle.during.cases.models import Case
 from boucle.during.crisis.log.actions import redaction, submission
 from boucle.during.crisis.models import LogEntry, Signal
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.core import clock
+from boucle.foundation.open_items import actions as open_items
+from boucle.foundation.open_items.models import Item
 from boucle.foundation.personal_data import queries
 from boucle.foundation.personal_data.actions import endings, erasure
 from boucle.foundation.personal_data.models import Ending, PendingErasure
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.models import Task
 from tests.factories import rooms
 from tests.foundation.personal_data import canary
 
@@ -92,3 +98,31 @@ def test_an_alarming_entry_can_be_answered_and_redacted_after_the_crisis(crew):
     submission.rule_out_danger(entry=entry, user=crew.mayor)
     redaction.redact_entry(entry=entry, user=crew.mayor, role="", passages=["Yves Brochard"])
     assert not LogEntry.objects.filter(text__contains="Brochard").exists()
+
+
+def test_an_erased_person_does_not_come_back_as_a_nameless_rescue(crew):
+    signal = Signal.objects.get()
+    draft = tasks_actions.TaskDraft(title="Y aller en barque", role="Pompiers")
+    team = tasks_actions.create_task(territory=crew.room.situation.territory, draft=draft, by=crew.mayor)
+    Task.objects.update(is_rescue=True, situation=crew.room.situation)
+    signal.tasks.add(team)
+    journal = []
+    with lost(journal):
+        end_the_crisis(crew)
+        erase(crew)
+    open_items.settle()
+    assert Item.objects.filter(is_urgent=True).exists()
+    endings.replay(journal)
+    open_items.settle()
+    assert list(Item.objects.filter(is_urgent=True).values_list("key", flat=True)) == []
+    assert Case.objects.get(origin="message").status == "left"
+    assert "restauration" in Signal.objects.get().outcome
+    assert Task.objects.get(pk=team.pk).ended_at
+
+
+@pytest.mark.parametrize("language", ["fr", "en"])
+def test_the_trace_of_a_redaction_is_not_taken_for_a_danger(crew, language):
+    entry = canary.write_entry(crew, "Yves Brochard prête sa barque")
+    with translation.override(language):
+        redaction.redact_entry(entry=entry, user=crew.mayor, role="", passages=["Yves Brochard"])
+    assert not LogEntry.objects.latest("pk").is_danger_asked

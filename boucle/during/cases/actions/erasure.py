@@ -1,11 +1,14 @@
 """Erase who a case is. Dates, statuses and counts remain for the debrief."""
 
+from typing import Any
+
 from django.db import models
 from django.db.models import CharField, Q, QuerySet, Value
 from django.db.models.functions import Cast, Concat
 
 from boucle.during.cases import events, queries
-from boucle.during.cases.actions import links
+from boucle.during.cases.actions import links, reports
+from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.cases.rules import NAME_RETENTION, UNRESOLVED_RETENTION
 from boucle.foundation.core import clock
@@ -55,6 +58,14 @@ def erase_cases(cases: QuerySet[Case]) -> None:
     emptied = dict.fromkeys(("name", "name_key", "phones", "address", "street", "door", "remarks", "place"), "")
     unlinked = dict.fromkeys(("contact", "address_parts", "lat", "lon", "subscriber_id"))
     cases.update(key=key, is_erased=True, number=0, is_fragile=False, **emptied, **unlinked)
+
+
+def restore_statuses(*, outcomes: dict[str, dict[str, QuerySet[Case]]], **kwargs: Any) -> None:
+    """Give cases that a restore erases again the status that they had when they were erased."""
+    for status, cases in outcomes.get("listed", {}).items():
+        for case in cases.filter(merged_into=None, continued_as=None).exclude(status=status):
+            report = reports.Report(source=StatusSource.STAFF, status=status, seen_at=case.status_at)
+            reports.record(case=case, report=report)
 
 
 def _match_old() -> Q:

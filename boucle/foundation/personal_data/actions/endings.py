@@ -6,10 +6,11 @@ that the restore repairs.
 """
 
 import logging
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any
 
 from django.db import transaction
@@ -29,6 +30,8 @@ STAMPS = ("uid", "form_key", "created_at", "joined_at", "invited_at", "consent_a
 # `boucle.site.replays` fills it.
 REPLAYS: dict[str, Callable[..., object]] = {}
 _scans: ContextVar[dict[str, Any] | None] = ContextVar("scans", default=None)  # set during a replay
+FormerIds = Mapping[str, Mapping[Any, Any]]  # by model, then by a row's id: the id that it had before a restore
+_recovered: ContextVar[FormerIds | None] = ContextVar("recovered", default=None)
 _is_recording: ContextVar[bool] = ContextVar("is_recording", default=True)
 
 
@@ -77,7 +80,9 @@ def replay(endings: Iterable[Ending]) -> Report:
     for ending in sorted((each for each in endings if each.uid not in known), key=lambda each: (each.at, each.uid)):
         try:
             with transaction.atomic(), unrecorded():
-                report.applied += _apply(ending)
+                is_applied = _apply(ending)
+                Ending.objects.create(uid=ending.uid, kind=ending.kind, content=ending.content, at=ending.at)
+                report.applied += is_applied
         except Exception:  # the site must come back all the same, and staff are told what to check
             logger.warning("ending not replayed", exc_info=True)
             report.failed.append(ending)
@@ -86,19 +91,45 @@ def replay(endings: Iterable[Ending]) -> Report:
     return report
 
 
+def replay_on_recovered(former_ids: FormerIds, *, since: datetime) -> None:
+    """Apply the endings recorded since a copy was made to the rows that came back from it, and to no others."""
+    scans = _scans.set({})
+    recovered = _recovered.set(former_ids)
+    for ending in Ending.objects.filter(at__gte=since).order_by("at", "uid"):
+        try:
+            with transaction.atomic(), unrecorded():
+                _apply_to_recovered(ending)
+        except Exception:  # the rows must come back all the same
+            logger.exception("ending not replayed on recovered rows")
+    _recovered.reset(recovered)
+    _scans.reset(scans)
+
+
+def _apply_to_recovered(ending: Ending) -> None:
+    is_about_rows = "model" in ending.content or "rows" in ending.content
+    if is_about_rows:
+        _apply(ending)
+
+
 def compute_digest(text: str) -> str:
     return salted_hmac("boucle.endings", text, algorithm="sha256").hexdigest()[:DIGEST_LENGTH]
 
 
-def hash_rows(rows: Rows) -> dict[str, Any]:
-    """Return the rows' ids, by digest."""
+def hash_rows(rows: Rows, former_ids: Mapping[Any, Any] | None = None) -> dict[str, Any]:
+    """Return the rows' ids, by digest. With `former_ids`, keep only those rows, and hash the id that each one had."""
     names = {field.name for field in rows.model._meta.concrete_fields}
     stamp = next((each for each in STAMPS if each in names), "pk")
-    return {compute_digest(f"{pk} {value}"): pk for pk, value in rows.values_list("pk", stamp)}
+    found = rows.values_list("pk", stamp)
+    if former_ids is None:
+        return {compute_digest(f"{pk} {value}"): pk for pk, value in found}
+    known = ((pk, former_ids[pk], value) for pk, value in found if pk in former_ids)
+    return {compute_digest(f"{former} {former if stamp == 'pk' else value}"): pk for pk, former, value in known}
 
 
 def select_rows(model: str, digests: Collection[str]) -> Rows:
-    ids = scan_once(model, lambda: hash_rows(select_all(model)))
+    recovered = _recovered.get()
+    former_ids = None if recovered is None else recovered.get(model, {})
+    ids = scan_once(model, lambda: hash_rows(select_all(model), former_ids))
     return select_all(model).filter(pk__in=[ids[each] for each in digests if each in ids])
 
 
@@ -117,6 +148,4 @@ def _apply(ending: Ending) -> bool:
     """Return whether it applied: its rows may be newer than the backup."""
     content = dict(ending.content)
     rows = [select_rows(content.pop("model"), content.pop("digests"))] if "model" in content else []
-    is_applied = all(each.exists() for each in rows) and REPLAYS[ending.kind](*rows, **content) is not False
-    Ending.objects.create(uid=ending.uid, kind=ending.kind, content=ending.content, at=ending.at)
-    return is_applied
+    return all(each.exists() for each in rows) and REPLAYS[ending.kind](*rows, **content) is not False

@@ -11,7 +11,7 @@ from django.db import transaction
 
 from boucle.foundation.core import clock, phones, stored_labels
 from boucle.foundation.core.identity import Identity
-from boucle.foundation.personal_data import elsewhere, engine, patterns, queries, registry
+from boucle.foundation.personal_data import elsewhere, engine, events, patterns, queries, registry
 from boucle.foundation.personal_data.actions import access_log, columns, endings, suppression
 from boucle.foundation.personal_data.enums import Operation
 from boucle.foundation.personal_data.models import Access, PendingErasure
@@ -22,6 +22,8 @@ from boucle.foundation.territories.models import Territory, Within
 
 LOG_RETENTION = timedelta(days=3 * 365)
 BATCH_SIZE = 50  # records per transaction, so that a purge never keeps a call for help waiting
+
+Outcomes = dict[str, dict[str, list[str]]]  # by role key, then by outcome: the digests of its rows
 
 
 @dataclass(frozen=True)
@@ -133,7 +135,7 @@ def _advance(pending: PendingErasure) -> int:
     kept = queries.find_kept(pending.keys)
     ready = [key for key in pending.keys if key not in holds and key not in kept]
     if ready:
-        _record_ending("erased", pending, ready)
+        _record_ending("erased", pending, ready, outcomes=_hash_outcomes(ready))
         _erase(ready, engine.Terms(**pending.terms["masked"]))
         territories_actions.bump_revision(territory_id=pending.territory_id)
         log_access(territory=pending.territory, user=pending.user, operation=Operation.ERASE, count=len(ready))
@@ -247,10 +249,32 @@ def _hash_keys(keys: Sequence[str]) -> dict[str, list[str]]:
     return {source.key: list(endings.hash_rows(found)) for source, found in queries.select_by_keys(keys)}
 
 
-def replay_finished(*, territory: int, rows: dict[str, list[str]], masked: list[str]) -> bool:
+def _hash_outcomes(keys: Sequence[str]) -> Outcomes:
+    return {
+        source.key: {
+            value: list(endings.hash_rows(rows.filter(**{source.outcome: value})))
+            for value in set(rows.values_list(source.outcome, flat=True))
+        }
+        for source, rows in queries.select_by_keys(keys)
+        if isinstance(source, Role) and source.outcome
+    }
+
+
+def _recognise_outcomes(outcomes: Outcomes) -> dict[str, dict[str, registry.Rows]]:
+    return {
+        key: {value: endings.select_rows(registry.ROLES[key].model, digests) for value, digests in by_value.items()}
+        for key, by_value in outcomes.items()
+    }
+
+
+def replay_finished(
+    *, territory: int, rows: dict[str, list[str]], masked: list[str], outcomes: Outcomes | None = None
+) -> bool:
     """Erase again at once: whatever seems to hold these rows in the restored database had ended."""
     keys = _recognise_keys(rows)
     _erase(keys, _recognise_terms(keys, masked))
+    if keys:
+        events.erasure_replayed.send(None, outcomes=_recognise_outcomes(outcomes or {}))
     for pending in PendingErasure.objects.filter(territory=territory):
         _strike_off(pending, keys)
     return bool(keys)

@@ -20,6 +20,7 @@ from boucle.during.crisis.models import Room
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.open_items import actions as open_items_actions
+from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.server.actions import sequences
 from boucle.foundation.situations.models import Situation
 from boucle.standby.copies import tables
@@ -88,7 +89,9 @@ def _receive_journal(journal: dict[str, Any], digest: str) -> int:
         log_merge(merge, is_refill=bool(journal.get("point")), is_exchange=journal.get("is_exchange", False))
         reconcile.reconcile(merge, datetime.fromisoformat(journal["since"]) if journal.get("since") else None)
     if journal.get("point"):
-        restores_actions.end_refill(point=journal["point"], copied_at=datetime.fromisoformat(journal["since"]))
+        copied_at = datetime.fromisoformat(journal["since"])
+        endings.replay_on_recovered(merge.map_former_ids(parsed), since=copied_at)
+        restores_actions.end_refill(point=journal["point"], copied_at=copied_at)
     if not journal.get("is_exchange"):  # those come every few seconds
         open_items_actions.rebuild()
     receipt = Receipt.objects.create(

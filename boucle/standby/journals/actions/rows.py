@@ -71,6 +71,14 @@ class Merge:
                 self._combine_despite_conflict(change)
         return pending
 
+    def map_former_ids(self, journal: Iterable[Change]) -> dict[str, dict[Any, Any]]:
+        """Return, by model and by their id on the site, the id that these written rows had on the laptop."""
+        former_ids: dict[str, dict[Any, Any]] = defaultdict(dict)
+        for change in journal:
+            if change.new and (pk := self.mapping.get(_format_key(change.key), change.pk)) is not None:
+                former_ids[change.key[0]][pk] = change.pk
+        return former_ids
+
     def _protect_publications(self, journal: list[Change]) -> list[Change]:
         """Return the journal without the changes that would damage a draft that the site has since published.
 
@@ -201,7 +209,7 @@ class Merge:
             self.mapping[f"{change.key[0]}:{parent_id}#{change.row['number']}"] = number
             if change.model is SituationReport and number and not (change.old and change.old["number"]):
                 self.renumbered_reports.append((parent_id, change.row["number"], number))
-        if change.model is LogEntry and number:
+        if change.model is LogEntry and number and change.old is None:
             self.renumbered[change.row["room_id"]].append((change.row["number"], number))
 
     def _update(self, change: Change, current: Row) -> None:

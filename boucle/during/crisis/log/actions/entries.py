@@ -45,11 +45,12 @@ class EntryDraft:
     phase: str | None = None  # the `CoordinationPhase` that this decision starts
     files: Sequence[Attachment] = ()
     is_follow_up: bool = False  # True: accepted even if the situation is closed
+    is_typed: bool = True  # False: Boucle wrote these words, so they report nobody in danger
 
 
 def build_internal_draft(text: str, **fields: Any) -> EntryDraft:
-    """Build an entry meant only for the crisis team. Such entries are never suggested for situation reports."""
-    return EntryDraft(text, recipient=site_gettext("the crisis team"), **fields)
+    """Build Boucle's own note to the crisis team. Such entries are never suggested for situation reports."""
+    return EntryDraft(text, recipient=site_gettext("the crisis team"), is_typed=False, **fields)
 
 
 @transaction.atomic
@@ -72,7 +73,7 @@ def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, rol
     entry = build_entry(locked, draft)
     entry.written_by = user
     entry.role = role
-    entry.is_danger_asked = danger.looks_urgent(entry)
+    entry.is_danger_asked = draft.is_typed and danger.looks_urgent(entry)
     _validate_entry(entry)
     locked.last_line = entry.number
     locked.roles = list(dict.fromkeys([*locked.roles, *entry.asked_roles]))

@@ -28,7 +28,8 @@ from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.needs import URGENT_SNOOZE, select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.core.languages import site_gettext, site_language
+from boucle.foundation.personal_data.engine import MASK
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 
@@ -170,6 +171,19 @@ def _awaits_others(signal: Signal) -> bool:
     """An alarming message without a case may be about anybody, unless it is the note of the team that was sent."""
     unlisted = signal.messages.filter(case=None, is_urgent=True).exclude(external_id__startswith="task:")
     return unlisted.exists() or queries.select_cases(signal).exclude(status__in=SETTLED).exists()
+
+
+@site_language()
+def end_erased_emergencies(**kwargs: Any) -> None:
+    """An erasure waits for its emergency to end, so one that has no words left is open only in an old backup."""
+    readable = Message.objects.exclude(text=MASK).values("signal")
+    erased = Signal.objects.filter(queue.OPEN, queue.URGENT, pk__in=Message.objects.filter(text=MASK).values("signal"))
+    outcome = site_gettext("Already dealt with before the restore. The person’s data has been erased.")
+    for signal in erased.exclude(pk__in=readable):
+        actions.lock_room(signal.room)
+        triage.save_end(signal, user=None, outcome=outcome)
+        for task in signal.tasks.open().exclude(signals__in=Signal.objects.filter(queue.OPEN)):
+            tasks_actions.end_as_settled(task=task, by=None, evidence=outcome)
 
 
 def _end_tasks(signal: Signal, user: User | None) -> None:
