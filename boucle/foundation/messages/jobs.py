@@ -66,6 +66,8 @@ def notify_author(transition_id: int) -> None:
         "contribution__territory", "contribution__author", "contribution__merged_into__territory"
     ).get(pk=transition_id)
     verb = Verb(transition.verb)
+    if verb == Verb.ARCHIVE and transition.contribution.state != State.ARCHIVED:
+        return  # it came back while this job waited
     is_about_revision = transition.source == State.PUBLISHED and verb in REVISION_TEMPLATES
     template = REVISION_TEMPLATES[verb] if is_about_revision else DECISION_TEMPLATES[verb]
     actions.notify_decision(transition=transition, template=template)

@@ -65,7 +65,7 @@ def test_a_coordinator_sees_the_dashboard(place: Territory, signed_in: SignedIn)
 def test_an_empty_territory_has_a_dashboard_too(signed_in: SignedIn) -> None:
     place = contributions.metropole()
     page = signed_in(accounts.coordinator(place)).get(moderation_url(place))
-    assert "No listing is overdue for moderation, and no commune is silent." in page.content.decode()
+    assert "No listing is overdue for moderation, and every commune has listings." in page.content.decode()
 
 
 @pytest.mark.parametrize("name", ["dashboard", "dashboard_call", "situations", "situation_new"])

@@ -199,3 +199,12 @@ def test_a_frozen_situation_is_neither_asked_nor_archived(db: None) -> None:
 def test_the_worker_runs_reviews_every_hour() -> None:
     periodic = registry.PERIODIC_TASKS["reviews"]
     assert (periodic.seconds, periodic.run) == (3600, jobs.run_reviews)
+
+
+def test_a_crash_while_archiving_leaves_no_listing_archived_and_unreported(db: None, monkeypatch) -> None:
+    row = published(review_in=-15, contact=None)
+    monkeypatch.setattr(review, "_report_archived", lambda archived: 1 / 0)
+    with pytest.raises(ZeroDivisionError):
+        review.archive_unconfirmed()
+    row.refresh_from_db()
+    assert row.state == State.PUBLISHED

@@ -160,3 +160,11 @@ def test_an_archiving_email_offers_restoration_only_where_it_is_possible(
     list_queued_templates()
     private_path()
     assert "remettez-la" in str(mail.outbox[-1].body)
+
+
+def test_nobody_is_told_that_a_listing_is_archived_once_it_is_back(fiche: lifecycle_actions.ProposalResult) -> None:
+    row = fiche.contribution
+    lifecycle_actions.publish(contribution=row, by=decider(row))
+    lifecycle_actions.archive(contribution=row, by=decider(row), reason=Reason.OUTDATED)
+    lifecycle_actions.restore(contribution=row, by=decider(row))
+    assert "archived" not in list_queued_templates()

@@ -29,6 +29,7 @@ MAX_NOTICE_DAYS = 7
 LAST_CALL = timedelta(days=7)  # before archiving, when a crisis's coordinators are told
 LINK_MAX_AGE = timedelta(days=120)  # lasts beyond the archiving date, so that the link can also restore the fiche
 SALT = "boucle.still-true"
+ARCHIVED_AT_ONCE = 100  # so that the write lock is soon free again
 BATCH_SIZE = 500
 MAX_ASKED = 5000  # fiches read in one run, to find those of BATCH_SIZE authors
 
@@ -134,12 +135,19 @@ def archive_unconfirmed() -> int:
     _ask_authors(overdue)
     _ask_referents()
     unconfirmed = [contribution for contribution in overdue[:BATCH_SIZE] if _has_notice_elapsed(contribution)]
-    for contribution in unconfirmed:
+    for start in range(0, len(unconfirmed), ARCHIVED_AT_ONCE):
+        _archive_and_report(unconfirmed[start : start + ARCHIVED_AT_ONCE])
+    return len(unconfirmed)
+
+
+@transaction.atomic
+def _archive_and_report(contributions: list[Contribution]) -> None:
+    """Both or neither: after a crash, the coordinators must still be told of every one."""
+    for contribution in contributions:
         with use_language(contribution.language):
             note = _("Archived automatically because it was not confirmed. One click restores it.")
         lifecycle_actions.archive(contribution=contribution, by=rules.SYSTEM, reason=Reason.OUTDATED, note=note)
-    _report_archived(unconfirmed)
-    return len(unconfirmed)
+    _report_archived(contributions)
 
 
 @site_language()

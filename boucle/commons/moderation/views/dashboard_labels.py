@@ -89,7 +89,7 @@ def _format_backlog(board: Dashboard) -> str:
             ngettext("one search finds nothing", "%(count)d searches find nothing", searched) % {"count": searched}
         )
     if not parts:
-        return _("No listing is overdue for moderation, and no commune is silent.")
+        return _("No listing is overdue for moderation, and every commune has listings.")
     summary = get_text_list(parts, _("and"))
     return summary[0].upper() + summary[1:] + "."
 
@@ -104,7 +104,7 @@ def _format_median_note(board: Dashboard) -> str:
 
 def format_silent_title(communes: list[CommuneStats], total: int) -> str:
     if not communes:
-        return _("Every commune has contributed")
+        return _("Every commune has listings")
     names = [commune.name for commune in communes[:MAX_NAMED_COMMUNES]]
     more = total - len(names)
     if more > 0:
