@@ -24,6 +24,7 @@ class WorkshopsConfig(AppConfig):
 
         plans_registry.NOTE_PANELS.append(lineage_queries.build_section_panel)
         consultations_events.round_closed.connect(lineage_actions.refresh_verdicts)
+        consultations_events.consultation_closed.connect(lineage_actions.refresh_verdicts)
         plans_events.note_answered.connect(lineage_actions.notify_plan_decision)
         registry.register_kind(
             registry.Kind(

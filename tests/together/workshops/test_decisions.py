@@ -242,7 +242,9 @@ def test_a_late_objection_reaches_the_facilitator_and_counts_only_if_the_vote_is
         send(phone, room.made, "answer", step=3, card=card, answer=-1, reason=reason)
     assert OutgoingEmail.objects.get(dedupe__startswith="late-objection").user == room.user
     assert "après la clôture" in read(phone, room.home)
-    assert "Trop cher" not in read(Client(), f"/workshops/{room.made.contribution.reference}/")
+    report = read(Client(), f"/workshops/{room.made.contribution.reference}/")
+    assert "Trop cher" not in report and "Objections reçues après la clôture" in report
+    assert "non comptées" in room.tallies[0].verdict_lines[-1], "nor is it missing from a project's sheet and task"
     assert press(room.client, room.made, "end", stage="open").count("Trop cher") == 1
     assert room.tallies[0].verdict == "consensus"
     assert "Objection tardive" not in press(room.client, room.made, "reopen")

@@ -11,6 +11,8 @@ from pypdf import PdfReader
 
 from boucle.before.dominos.enums import Kind
 from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.together.consultations.rounds import actions as rounds
 from boucle.together.workshops.cards.actions import cards, marks, wording
 from boucle.together.workshops.lineage import actions, queries
 from boucle.together.workshops.models import Step
@@ -83,7 +85,7 @@ def test_a_proposal_is_never_shown_or_printed_without_its_verdict(kind):
 
 
 def test_a_later_round_updates_the_cards_and_a_rewording_is_not_given_the_verdict():
-    survey = consultations.consultation()
+    survey = consultations.consultation(is_hidden=False)
     item = consultations.item(survey)
     first = consultations.open_round(survey, [item])
     people = [consultations.participant(survey) for _ in FOR]
@@ -95,6 +97,16 @@ def test_a_later_round_updates_the_cards_and_a_rewording_is_not_given_the_verdic
     assert squeeze(card.delphi_verdict) == REJECTED
     wording.reword(card, "Le contraire")
     assert squeeze(card.full_text) == f"Le contraire [{REJECTED}, sur une formulation antérieure]"
+
+
+def test_results_that_are_hidden_until_the_close_reach_the_room_only_then():
+    survey, _items = delphi.two_rounds((FOR, AGAINST), (FOR, AGAINST), is_closed=False, is_hidden=True)
+    made, _user, (_agreed, rejected) = import_proposals(survey)
+    screen = read_page(Client(), f"/w/{made.code}/screen/")
+    assert "résultat masqué" in screen and "Rejet" not in screen
+    rounds.close_consultation(consultation=survey, by=lifecycle_rules.SYSTEM)
+    rejected.refresh_from_db()
+    assert squeeze(rejected.delphi_verdict) == REJECTED
 
 
 def test_the_tables_judge_the_models_on_the_towns_power_cut_and_end_with_a_pilot():

@@ -175,6 +175,7 @@ def close_consultation(*, consultation: Consultation, by: lifecycle_rules.Princi
     locked.link_key = None
     locked.electorate = consultations_queries.count_electorate(locked)
     locked.save(update_fields=["stage", "closed_at", "link_key", "electorate"])
+    events.consultation_closed.send(sender=None, consultation=locked)
     territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
     return locked
 

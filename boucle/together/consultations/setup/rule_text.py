@@ -107,7 +107,8 @@ def _describe_median_thresholds(rule: Rule) -> Iterator[str]:
 def _describe_stability_rule(stability: Rule) -> Iterator[str]:
     if stability.get("histogram_below") is not None:
         yield _(
-            "A result is stable when less than %(share)s %% of the scores change between two rounds."
+            "A result is stable when the spread of scores shifts by less than %(share)s %% between two rounds."
+            " Changes that cancel each other out do not count."
         ) % _format_share_params(stability["histogram_below"])
     if stability.get("kappa_at_least") is not None:
         yield _(

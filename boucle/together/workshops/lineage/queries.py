@@ -114,9 +114,11 @@ def map_verdicts(consultation: Consultation) -> dict[int, dict[str, Any]]:
     if consultation.method != Method.DELPHI:
         return {}
     unrated = consultation.items.filter(type=ItemType.SCALE, is_withdrawn=False)
-    found = {item: (_("Delphi: no verdict"), "") for item in unrated}
+    is_withheld = consultation.is_hidden and not consultation.is_over  # as its participants were promised
+    no_verdict = _("Delphi: result hidden until its close") if is_withheld else _("Delphi: no verdict")
+    found = dict.fromkeys(unrated, (no_verdict, ""))
     answers = delphi_queries.load_answers(consultation)
-    for each in [] if answers.is_hidden else verdicts.compute_item_verdicts(answers):
+    for each in [] if is_withheld or answers.is_hidden else verdicts.compute_item_verdicts(answers):
         found[each.item] = (labels.format_verdict(each), labels.get_item_badge(each).style)
     return {
         item.pk: {"item": item.pk, "text": item.text, "label": label, "style": style}

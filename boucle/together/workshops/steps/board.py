@@ -252,6 +252,9 @@ class Board:
 
     def _build_tally(self, step: Step, card: Card) -> tallies.Tally:
         tally = tallies.Tally(card, self._get_wording(card, step.get_version(card)), card.number)
+        if step.type == StepType.CONSENT:
+            objected = [(each.step_id, each.card_id) for each in self.late_objections]
+            tally.late_objections = objected.count((step.pk, card.pk))
         for one in [*self.list_descendants(card), card]:
             # Agreeing to a card is not agreeing to the group that it joins later.
             is_same_text = one == card or step.type != StepType.CONSENT or step.is_legacy_vote

@@ -41,6 +41,7 @@ class Tally:
     yes: int = 0
     no_objection: int = 0
     objections: list[Mark] = field(default_factory=list)
+    late_objections: int = 0  # they arrived after the close, and count only if the vote is reopened
     verdict: str = ""  # a `Decision.outcome`
     places: list[tuple[int, int]] = field(default_factory=list)
 
@@ -58,11 +59,17 @@ class Tally:
     @property
     def notes(self) -> list[str]:
         """What a reader needs besides the figures: the turnout, and how the text changed."""
-        notes = [self.turnout, *self.history]
+        notes = [self.turnout, self.late_note, *self.history]
         if self.wording != self.card:
             changed = _quote_difference(self.card, self.wording)
             notes.append(_("Changed since the vote, which does not cover the new text: “%(text)s”") % {"text": changed})
         return [note for note in notes if note]
+
+    @property
+    def late_note(self) -> str:
+        if not self.late_objections:
+            return ""
+        return _("Objections received after the close, and not counted: %(count)d.") % {"count": self.late_objections}
 
     @property
     def is_adopted(self) -> bool:
@@ -80,6 +87,7 @@ class Tally:
         return [
             self.verdict_label,
             *(_("“%(text)s”") % {"text": mark.reason} for mark in self.objections if mark.reason),
+            *filter(None, [self.late_note]),
         ]
 
     @property

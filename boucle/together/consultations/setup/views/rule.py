@@ -71,7 +71,7 @@ class DelphiForm(RuleForm):
         label=gettext_lazy("Minimum answers for a verdict"), min_value=2, max_value=10_000
     )
     stability = forms.IntegerField(
-        label=gettext_lazy("Stability threshold: maximum percentage of answers changed between two rounds"),
+        label=gettext_lazy("Stability threshold: largest shift in the spread of scores, as a percentage"),
         min_value=1,
         max_value=100,
     )
