@@ -203,6 +203,8 @@ def test_the_worker_runs_reviews_every_hour() -> None:
 
 def test_a_crash_while_archiving_leaves_no_listing_archived_and_unreported(db: None, monkeypatch) -> None:
     row = published(review_in=-15, contact=None)
+    review.send_review_requests()
+    backdate_emails(14)
     monkeypatch.setattr(review, "_report_archived", lambda archived: 1 / 0)
     with pytest.raises(ZeroDivisionError):
         review.archive_unconfirmed()
