@@ -10,7 +10,10 @@ from django.test import Client
 from django.urls import reverse
 from pypdf import PdfReader
 
-from boucle.during.cases.models import Case
+from boucle.during.cases.actions import reports
+from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.models import LogEntry
 from boucle.during.mutual_aid.register import actions as register_actions
@@ -167,3 +170,18 @@ def test_the_residents_page_gives_whole_sentences_and_no_internal_value():
     text = read_main(submit(client, found, do="print", keys=True)).text
     assert about_her in text and "Brochard" not in text
     assert not re.search(r"[0-9a-f]{32}| · (fr|other) · ", text)
+
+
+def test_a_neighbours_call_back_number_is_theirs_and_not_that_of_whom_they_reported():
+    crew = rooms.crew()
+    canary.end_signal(crew, canary.call(crew, is_urgent=True, case="new").signal, "À l’abri")
+    report = Report(source=StatusSource.SELF, note="Volets fermés", callback="06 39 98 22 03")
+    reports.record(case=Case.objects.get(), report=report)
+    client, url = client_for(crew.mayor), reverse("site:person_data", args=[crew.room.situation.territory.slug])
+    hers = submit(client, url, who=canary.PHONE)
+    for answer in (submit(client, hers, do=each, keys=True) for each in ("print", "export")):
+        assert "Volets" in answer.text and "22 03" not in answer.text
+    theirs = submit(client, url, who="0639982203")
+    submit(client, submit(client, theirs, do="review", keys=True), do="erase")
+    assert not StatusUpdate.objects.filter(callback__contains="22 03").exists()
+    assert Case.objects.get().name == canary.NAME

@@ -36,7 +36,14 @@ declare(
         "territory",
         holds=[IN_DANGER],
     ),
-    Table("cases.StatusUpdate", "place note callback", "place note", "case__territory"),
+    Table(
+        "cases.StatusUpdate",
+        "place note callback",
+        "place note callback",
+        "case__territory",
+        holds=[Hold(lambda: Q(case__status__in=engine.EMERGENCIES, case__continued_as=None) & ~Q(callback=""))],
+        of_others="callback",
+    ),
     Role(
         "listed",
         _("List of people to account for"),

@@ -35,7 +35,7 @@ def _describe(result: queries.Result) -> dict[str, Any]:
 
 def _serialize(row: models.Model) -> dict[str, Any]:
     table = registry.TABLES.get(stored_labels.get_label(row))
-    declared = f"{table.personal} {table.text}".split() if table else []
+    declared = table.own_columns if table else set()
     values = {}
     for field in row._meta.concrete_fields:
         if field.choices:

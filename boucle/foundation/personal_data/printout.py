@@ -68,7 +68,7 @@ def _find_date(row: models.Model) -> datetime | None:
 
 def _iter_facts(row: models.Model) -> Iterator[tuple[str, str]]:
     table = registry.TABLES.get(stored_labels.get_label(row), registry.Table(""))
-    declared = set(f"{table.personal} {table.text}".split()) - TECHNICAL - {HASHES.get(table.model)}
+    declared = table.own_columns - TECHNICAL - {HASHES.get(table.model)}
     for column in row._meta.concrete_fields:
         is_status = bool(column.choices) and column.name in LABEL_OF
         if is_status or column.name in declared:

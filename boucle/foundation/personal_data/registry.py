@@ -46,10 +46,15 @@ class Table:
     situation: str = ""  # set for a crisis's archives, where a person is masked when their record expires
     copies: Q | None = None  # rows that only repeat other tables, and are masked without being listed
     holds: Sequence[Hold] = ()
+    of_others: str = ""  # columns about whoever gave the news, which the row's own person is never sent
 
     @property
     def key(self) -> str:
         return self.model
+
+    @property
+    def own_columns(self) -> set[str]:
+        return set(f"{self.personal} {self.text}".split()) - set(self.of_others.split())
 
     @property
     def crisis(self) -> str:

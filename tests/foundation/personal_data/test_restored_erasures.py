@@ -9,6 +9,10 @@ from django.utils import translation
 from boucle.during.cases.models import Case
 from boucle.during.crisis.log.actions import redaction, submission
 from boucle.during.crisis.models import LogEntry, Signal
+from boucle.during.crisis.signals.actions import triage
+from boucle.during.mutual_aid import actions as mutual_aid_actions
+from boucle.during.mutual_aid.models import Need
+from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.core import clock
@@ -100,24 +104,42 @@ def test_an_alarming_entry_can_be_answered_and_redacted_after_the_crisis(crew):
     assert not LogEntry.objects.filter(text__contains="Brochard").exists()
 
 
-def test_an_erased_person_does_not_come_back_as_a_nameless_rescue(crew):
-    signal = Signal.objects.get()
-    draft = tasks_actions.TaskDraft(title="Y aller en barque", role="Pompiers")
-    team = tasks_actions.create_task(territory=crew.room.situation.territory, draft=draft, by=crew.mayor)
-    Task.objects.update(is_rescue=True, situation=crew.room.situation)
-    signal.tasks.add(team)
+def ask_for_insulin(crew):
+    here = crew.room.situation.territory
+    content = {"title": "Insuline", "text": "Plus d’insuline", "territory": here.code}
+    made = needs_actions.submit_need(territory=here, content=content, contact=canary.DETAILS, follow=str)
+    Need.objects.filter(pk=made.contribution.pk).update(urgent_since=clock.now())
+
+
+def report_a_danger(crew):
+    canary.report(crew)
+    Signal.objects.update(urgency=Signal.objects.earliest("pk").urgency)
+
+
+@pytest.mark.parametrize("call_again", [lambda crew: None, ask_for_insulin, report_a_danger])
+def test_an_erased_person_does_not_come_back_as_a_nameless_rescue(crew, call_again):
+    call_again(crew)
+    for signal in Signal.objects.all():
+        triage.assign_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
+    assert Task.objects.filter(is_rescue=True).count() == Signal.objects.count()
     journal = []
     with lost(journal):
-        end_the_crisis(crew)
+        for need in Need.objects.all():
+            mutual_aid_actions.lower_urgency(need=need, user=crew.mayor)
+        for signal in Signal.objects.all():
+            canary.end_signal(crew, signal, "À l’abri")
+        for task in Task.objects.open():
+            tasks_actions.finish_task(task=task, by=crew.mayor, evidence="Fait")
+        Situation.objects.update(closed_at=clock.now(), closed_by=crew.mayor)
         erase(crew)
+        assert canary.find_traces() == {}
+    report = endings.replay(journal)
     open_items.settle()
-    assert Item.objects.filter(is_urgent=True).exists()
-    endings.replay(journal)
-    open_items.settle()
+    assert (report.failed, report.waiting, canary.find_traces()) == ([], 0, {})
     assert list(Item.objects.filter(is_urgent=True).values_list("key", flat=True)) == []
-    assert Case.objects.get(origin="message").status == "left"
-    assert "restauration" in Signal.objects.get().outcome
-    assert Task.objects.get(pk=team.pk).ended_at
+    assert Case.objects.filter(origin="message").earliest("pk").status == "left"
+    assert "restauration" in Signal.objects.earliest("pk").outcome
+    assert not Task.objects.open().exists()
 
 
 @pytest.mark.parametrize("language", ["fr", "en"])

@@ -46,6 +46,11 @@ def is_recording() -> bool:
     return _is_recording.get()
 
 
+def is_replaying() -> bool:
+    """What is replayed was allowed when it was done, whatever seems to forbid it in the restored database."""
+    return _scans.get() is not None
+
+
 @contextmanager
 def unrecorded() -> Iterator[None]:
     """For a purge, a replay, and the parts of a step that is recorded as a whole."""

@@ -182,8 +182,9 @@ def end_erased_emergencies(**kwargs: Any) -> None:
     for signal in erased.exclude(pk__in=readable):
         actions.lock_room(signal.room)
         triage.save_end(signal, user=None, outcome=outcome)
-        for task in signal.tasks.open().exclude(signals__in=Signal.objects.filter(queue.OPEN)):
-            tasks_actions.end_as_settled(task=task, by=None, evidence=outcome)
+    rescues = Task.objects.open().filter(is_rescue=True, signals__isnull=False)
+    for task in rescues.exclude(signals__in=Signal.objects.filter(Q(pk__in=readable) | queue.OPEN)).distinct():
+        tasks_actions.end_as_settled(task=task, by=None, evidence=outcome)
 
 
 def _end_tasks(signal: Signal, user: User | None) -> None:

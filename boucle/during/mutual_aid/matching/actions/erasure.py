@@ -23,7 +23,7 @@ from boucle.foundation.lifecycle.actions import expiry
 from boucle.foundation.lifecycle.actions.contact import RETENTION_AFTER_SITUATION
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.personal_data.actions import columns
+from boucle.foundation.personal_data.actions import columns, endings
 
 REPORT_PERIOD = timedelta(days=30)
 
@@ -55,7 +55,7 @@ def check_hold_and_end_matches(contribution: Contribution) -> None:
 
     The lifecycle app calls this before every erasure.
     """
-    if find_erasure_hold(_lock_need_or_offer(contribution)):
+    if find_erasure_hold(_lock_need_or_offer(contribution)) and not endings.is_replaying():
         raise rules.NotAllowedError(_("This cannot be deleted yet. Ask for its deletion on its private page."))
     withdrawal.end_matches(contribution)
     if contribution.kind == "need":
