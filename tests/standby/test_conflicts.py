@@ -6,7 +6,8 @@ import pytest
 from django.db import connection, transaction
 
 from boucle.during.cases.models import Case, StatusUpdate
-from boucle.during.crisis.models import Message, Shelter, Signal
+from boucle.during.crisis.models import LogEntry, Message, Shelter, Signal
+from boucle.during.crisis.workspace.actions import erasure
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Task
@@ -15,10 +16,11 @@ from boucle.standby.copies import actions as copies_actions
 from boucle.standby.copies import queries as copies_queries
 from boucle.standby.copies import tables
 from boucle.standby.journals import changes, comparison, policies, queries
-from boucle.standby.journals.actions import receive, rows
+from boucle.standby.journals.actions import receive, repair, rows
 from boucle.standby.models import Conflict, Receipt
 from tests.factories import rooms, tasks
 from tests.factories.lesson_pages import client_for
+from tests.foundation.personal_data import canary
 
 HASH = "argon2$c2FsdA$aGFzaA"
 
@@ -138,3 +140,35 @@ def test_a_conflict_about_an_account_neither_shows_nor_stores_nor_loses_its_pass
 
 def test_a_related_row_that_has_no_name_is_shown_by_its_number():
     assert [comparison._name_row(row) for row in (Case(pk=5), Shelter(name="Gymnase"))] == ["5", "Gymnase"]
+
+
+LINE = "Café offert par Gillet et Hanson."
+
+
+@pytest.mark.parametrize(
+    ("on_site", "on_laptop", "merged"),
+    [
+        ("Café offert par [---] et Hanson.", "Café offert par Gillet et [---].", "Café offert par [---] et [---]."),
+        ("Café offert par [---] et [---].", "Café offert par [---] et Hanson.", "Café offert par [---] et [---]."),
+        ("Café offert par [---] Hanson.", "Café offert par Gillet [---].", "Café offert par [---]."),
+        ("[---]", "[---] offert par Gillet et Hanson.", "[---]"),
+    ],
+)
+def test_what_either_side_redacted_in_one_line_stays_redacted(db, on_site, on_laptop, merged):
+    entry = canary.write_entry(rooms.crew(), LINE)
+    old = changes.load_row(LogEntry, entry.pk)
+    LogEntry.objects.filter(pk=entry.pk).update(text=on_site)
+    merge = rows.Merge({})
+    assert merge.apply_all([changes.Change(LogEntry, old, old | {"text": on_laptop})]) == []
+    assert LogEntry.objects.get(pk=entry.pk).text == merged
+    assert merge.renumbered == {}, "it is not a line that the laptop brought"
+
+
+def test_a_call_that_both_sides_erased_does_not_come_back_unread(db):
+    message = canary.call(rooms.crew())
+    old = changes.load_row(Message, message.pk)
+    erasure.erase_messages(Message.objects.all())
+    merge = rows.Merge({})
+    assert merge.apply_all([changes.Change(Message, old, changes.load_row(Message, message.pk))]) == []
+    repair.repair_derived_data(merge)
+    assert not Message.objects.get().is_unread

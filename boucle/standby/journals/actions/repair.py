@@ -39,6 +39,7 @@ from boucle.foundation.lifecycle.actions import record
 from boucle.foundation.lifecycle.enums import Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Delivery, Revision, Transition
 from boucle.foundation.live import actions as live_actions
+from boucle.foundation.personal_data.engine import MASK
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import refresh
 from boucle.foundation.territories.models import Territory
@@ -159,7 +160,7 @@ def _reopen_corrected_messages(merge: Merge) -> None:
     """
     texts = {pk: row["text"] for (label, pk), row in merge.contested.items() if label == "watch.Message"}
     for message in Message.objects.in_bulk(texts).values():
-        if message.text != texts[message.pk]:
+        if message.text not in (texts[message.pk], MASK):
             signal = _resolve_merged_signal(Signal.objects.get(pk=message.signal_id))
             _mark_as_new(message, signal, Urgency.HIGH if message.is_urgent else signal.urgency)
             attention.recompute_unread_since(signal)

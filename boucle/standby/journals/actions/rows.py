@@ -20,7 +20,7 @@ from boucle.foundation.lifecycle import engine as lifecycle_engine
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
 from boucle.foundation.situations.models import Situation
-from boucle.standby.journals import addresses, changes, policies
+from boucle.standby.journals import addresses, changes, masks, policies
 from boucle.standby.journals.changes import Change, Key, Row
 
 # Errors raised by a constraint or an append-only trigger. PostgreSQL does not use IntegrityError for triggers.
@@ -213,6 +213,7 @@ class Merge:
             self.renumbered[change.row["room_id"]].append((change.row["number"], number))
 
     def _update(self, change: Change, current: Row) -> None:
+        change, current = _keep_both_masks(change, current)
         policy = change.policy
         old = change.old or {}
         new = change.row
@@ -282,6 +283,15 @@ def _sort_for_writing(journal: list[Change]) -> list[Change]:
         return change.new is None, change.model is SituationReport, ranks[change.model], number
 
     return sorted(journal, key=get_position)
+
+
+def _keep_both_masks(change: Change, current: Row) -> tuple[Change, Row]:
+    """Mask on the site what either side masked, and return the change and the row as if they had always agreed."""
+    old = change.old or {}
+    texts = masks.combine(old, current, change.row)
+    if unsaved := {name: text for name, text in texts.items() if text != current[name]}:
+        change.model._base_manager.filter(pk=change.pk).update(**unsaved)
+    return Change(change.model, old | texts, change.row | texts), current | texts
 
 
 def _format_key(key: Key) -> str:
