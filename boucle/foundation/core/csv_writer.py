@@ -2,9 +2,11 @@
 
 import csv
 import re
-from collections.abc import Callable, Iterable, Iterator
-from datetime import UTC, datetime
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from datetime import UTC, date, datetime
 from io import StringIO
+from itertools import groupby
+from types import NoneType
 from typing import Any
 
 import orjson
@@ -44,6 +46,40 @@ def format_rows(rows: Rows, *, delimiter: str = ",", newline: str = "\n", escape
     writer = csv.writer(buffer, delimiter=delimiter, lineterminator=newline)
     writer.writerows((map(format_cell, row) for row in rows) if escape else rows)
     return buffer.getvalue()
+
+
+def format_columns(columns: Sequence[Sequence[Any] | None], count: int, *, for_excel: bool = False) -> str:
+    """Return what `stream_rows` would write for `count` rows, given as two or more columns. None is an empty one.
+
+    This is much faster for a large export: most columns need no quotes, and one search of their whole text shows it.
+    """
+    delimiter = ";" if for_excel else ","
+    texts: list[Sequence[str]] = []
+    for is_empty, run in groupby(columns, key=lambda column: column is None):
+        if is_empty:
+            texts.append([delimiter * (len(list(run)) - 1)] * count)
+        else:
+            texts += [_quote_column(_format_column(column or ()), delimiter) for column in run]
+    return "\r\n".join([*map(delimiter.join, zip(*texts, strict=True)), ""])
+
+
+def _format_column(values: Sequence[Any]) -> Sequence[str]:
+    types = set(map(type, values))
+    if types == {str} and FORMULA_PREFIXES.isdisjoint([value[:1] for value in values]):
+        return values
+    if types <= {float, int, date, NoneType}:
+        return ["" if value is None else str(value) for value in values]
+    return ["" if value is None else str(format_cell(value)) for value in values]
+
+
+def _quote_column(texts: Sequence[str], delimiter: str) -> Sequence[str]:
+    if not _needs_quotes("".join(texts), delimiter):
+        return texts
+    return ['"' + text.replace('"', '""') + '"' if _needs_quotes(text, delimiter) else text for text in texts]
+
+
+def _needs_quotes(text: str, delimiter: str) -> bool:
+    return delimiter in text or '"' in text or "\n" in text or "\r" in text
 
 
 def format_cell(value: Any) -> Any:

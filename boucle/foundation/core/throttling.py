@@ -63,3 +63,12 @@ def throttle(items: Iterable[Item]) -> Iterator[Item]:
         if number % ROWS_PER_CHECK == 0:
             ACTIVE_REQUESTS.wait_until_idle()
         yield item
+
+
+def fetch_all(cursor: Any) -> list[Any]:
+    rows: list[Any] = []
+    fetch = cursor.fetchmany
+    while batch := fetch(ROWS_PER_CHECK):
+        rows += batch
+        ACTIVE_REQUESTS.wait_until_idle()
+    return rows

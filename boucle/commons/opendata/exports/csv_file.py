@@ -1,18 +1,12 @@
 """CSV export (RFC 4180, UTF-8), safe from formula injection."""
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from itertools import chain
-from typing import Any
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby, islice
+from operator import attrgetter
 
 from boucle.commons.opendata.exports import columns
-from boucle.commons.opendata.queries.records import Record
+from boucle.commons.opendata.queries.records import CHUNK_SIZE, Record
 from boucle.foundation.core import csv_writer
-from boucle.foundation.lifecycle import registry
-
-# Boucle generates the values of these columns, so they need no formula escaping. This speeds up large exports.
-TRUSTED_COLUMNS = frozenset(
-    "id reference kind theme territory lat lon url state review_on licence nature language".split()
-)
 
 
 def stream(
@@ -20,22 +14,16 @@ def stream(
 ) -> Iterator[bytes]:
     """Stream the columns of every kind, in their released order, or with `kind` only those that it fills."""
     names = columns.list_names([kind] if kind else None)
-    formatters = {kind: _build_row_formatter(kind, names) for kind in registry.KINDS}
     headers = [names, [columns.HXL_TAGS.get(name, "") for name in names]] if has_hxl else [names]
-    rows = chain(headers, (formatters[record.kind](record) for record in records))
-    return csv_writer.stream_rows(rows, for_excel=is_for_excel, escape=False)
+    yield b"".join(csv_writer.stream_rows(headers, for_excel=is_for_excel, escape=False))
+    remaining = iter(records)
+    while chunk := list(islice(remaining, CHUNK_SIZE)):
+        runs = groupby(chunk, key=attrgetter("kind"))
+        yield "".join(_format_records(list(run), names, is_for_excel) for _kind, run in runs).encode()
 
 
-def _build_row_formatter(kind: str, names: Sequence[str]) -> Callable[[Record], list[Any]]:
-    getters = dict(zip(*columns.get_column_getters(kind), strict=True))
-    filled = [(index, getters[name], name in TRUSTED_COLUMNS) for index, name in enumerate(names) if name in getters]
-    blank = [None] * len(names)  # most columns belong to other kinds
-
-    def format_row(record: Record) -> list[Any]:
-        row: list[Any] = blank.copy()
-        for index, read, is_trusted in filled:
-            value = read(record)
-            row[index] = value if is_trusted or value is None else csv_writer.format_cell(value)
-        return row
-
-    return format_row
+def _format_records(records: Sequence[Record], names: Sequence[str], is_for_excel: bool) -> str:
+    """Format records of one kind. Most columns belong to other kinds, and stay empty."""
+    getters = dict(zip(*columns.get_column_getters(records[0].kind), strict=True))
+    values = [list(map(getters[name], records)) if name in getters else None for name in names]
+    return csv_writer.format_columns(values, len(records), for_excel=is_for_excel)

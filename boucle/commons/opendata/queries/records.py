@@ -138,7 +138,7 @@ class RecordLoader:
             return []
         with connection.cursor() as cursor:
             cursor.execute(f"{self.select} AND c.id IN ({','.join(['%s'] * len(ids))})", list(ids))
-            found = {values[0]: values for values in throttling.throttle(cursor)}
+            found = {values[0]: values for values in throttling.fetch_all(cursor)}
         return [self.build_record(found[pk]) for pk in ids if pk in found]
 
     def filter_shareable(self, ids: Sequence[int]) -> Sequence[int]:
