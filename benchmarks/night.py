@@ -151,6 +151,7 @@ class Night:
             answers["lat"], answers["lon"] = (each + self.rng.uniform(-1, 1) * SPREAD_DEGREES for each in self.centre)
         answers |= {"what": "need", "theme": "manger"} if path == REQUEST else {"what": "information"}
         if number % EMERGENCY_EVERY == 1:
+            answers |= {"in_danger": "yes"} if path == REQUEST else {}
             answers |= {"what": "danger", "address": f"{answers['address']}, porte w{number}w"}
         return answers
 

@@ -194,6 +194,7 @@ def _sanitize_html(rendered: str, tags: set[str]) -> str:
     return SPACE_BEFORE_PUNCTUATION.sub(NBSP, safe.replace("« ", f"«{NBSP}"))
 
 
+@lru_cache(maxsize=64)  # the overview draws the same few at each visit
 def build_qr_path(url: str) -> tuple[int, str]:
     """Return a QR code's width in squares, margin included, and its SVG path (ISO/IEC 18004, error correction M)."""
     buffer = io.BytesIO()

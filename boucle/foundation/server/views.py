@@ -19,7 +19,7 @@ from boucle.foundation.server import rules
 from boucle.foundation.server.actions import mail_check
 from boucle.foundation.server.actions.restores import confirm_restore
 from boucle.foundation.server.backups import state
-from boucle.foundation.server.queries import diagnostics, mail_server, outages
+from boucle.foundation.server.queries import capacity, diagnostics, mail_server, outages
 from boucle.foundation.server.queries import health as server_health
 
 TEST_EMAIL_TIMEOUT_SECONDS = 8
@@ -63,7 +63,7 @@ def metrics(request: HttpRequest) -> HttpResponse:
 
 @member_view("GET", "POST")
 def status_page(request: MemberRequest) -> HttpResponse:
-    """Show the findings of `boucle doctor`; POST sends the user a test email."""
+    """Show the findings of `boucle doctor` and what the server holds; POST sends the user a test email."""
     user = request.user
     if "restore_checked" in request.POST:
         return _confirm_restore(request)
@@ -77,6 +77,7 @@ def status_page(request: MemberRequest) -> HttpResponse:
     context = {
         "issues": [finding for level in ("problem", "advice") for finding in findings if finding.level == level],
         "fine": [finding for finding in findings if finding.level == "ok"],
+        "estimate": capacity.estimate(),
     }
     return render(request, "server/state.html", context)
 

@@ -162,6 +162,8 @@ def list_streets(situation: Situation, names: list[str] | None = None) -> list[d
 def _list_neighbours(cases: QuerySet[Case], condition: Q) -> list[Case]:
     """Return the cases that have the street and number of one that meets `condition`. Most doors have none."""
     houses = set(cases.filter(condition).values_list("street", "number"))
+    if not houses:
+        return []
     near = cases.filter(street__in={house[0] for house in houses}, number__in={house[1] for house in houses})
     ids = [pk for pk, street, number in near.values_list("pk", "street", "number") if (street, number) in houses]
     return list(cases.filter(pk__in=ids))
