@@ -25,9 +25,10 @@ from boucle.foundation.territories.enums import GroupAccess
 
 PROVIDER = "alarms"
 MAX_ROWS = 4  # one of which is kept for what is not a declared danger
-MAX_REMEMBERED_PATHS = 20_000
+MAX_REMEMBERED = 20_000  # items
 
 _paths: dict[tuple[int, str], str] = {}  # by an item's id and key: a stored item is replaced, never changed
+_first_ids: dict[tuple[str, int, datetime], int] = {}  # by an item's key, rank and time to attend to it
 
 
 class Alarm(NamedTuple):
@@ -64,15 +65,21 @@ def build_snapshot(argument: str) -> dict[str, Any]:
 
 
 def list_alarms(audience: Audience) -> list[Alarm]:
-    """Return them with the last to arrive or change first."""
+    """Return them with the last to arrive, or to need attention again, first.
+
+    Any change gives an item a new id, even the worker's bookkeeping. That must not push a newer one off the screen.
+    """
     rows = _list_rows(audience.territory_ids, audience.exercise_id, now=stored_queries.start_reading())
-    return [Alarm(*row) for row in rows]
+    if len(_first_ids) > MAX_REMEMBERED:
+        _first_ids.clear()
+    arrivals = [(_first_ids.setdefault((key, rank, at), pk), Alarm(pk, key, rank)) for pk, key, rank, at in rows]
+    return [alarm for _first_id, alarm in sorted(arrivals, reverse=True)]
 
 
 def list_on_page(audience: Audience, path: str) -> list[Item]:
     """Return the unopened emergencies that are dealt with on this page."""
     alarms = list_alarms(audience)
-    if len(_paths) > MAX_REMEMBERED_PATHS:
+    if len(_paths) > MAX_REMEMBERED:
         _paths.clear()
     unknown = [each.pk for each in alarms if (each.pk, each.key) not in _paths]
     for row, item in ranking.describe(_load_items(ids=unknown) if unknown else []):
@@ -84,6 +91,7 @@ def list_on_page(audience: Audience, path: str) -> list[Item]:
 def forget() -> None:
     """Empty this process's memory, for a database that numbers its items afresh."""
     _paths.clear()
+    _first_ids.clear()
     _render.cache_clear()
     snapshots.get_snapshot.cache_clear()
 
@@ -131,7 +139,7 @@ def _list_rows(territory_ids: tuple[int, ...], exercise_id: int, *, now: datetim
     is_visible = worklist.match_visible(list(territory_ids), is_in_crisis=False)
     is_relevant = worklist.match_real() | Q(situation=exercise_id)
     items = stored_queries.select_unopened_at(now).filter(worklist.IS_EMERGENCY, is_visible, is_relevant)
-    return items.order_by("-pk").values_list("pk", "key", "rank")
+    return items.values_list("pk", "key", "rank", "attend_at")
 
 
 @fast_select.cache_sql

@@ -65,6 +65,15 @@ def test_a_new_emergency_comes_first_however_many_older_ones_wait():
     assert "4 autres" in read_bar(crew.mayor) and "7 rue Haute" in read_bar(crew.mayor)
 
 
+def test_older_ones_that_are_stored_again_do_not_push_a_new_one_off_the_screen():
+    crew = rooms.crew()
+    paths = [report_danger(crew, f"{number} rue Haute") for number in range(1, 5)]
+    assert list_links(crew.mayor)[0] == paths[-1]
+    for item in Item.objects.order_by("pk")[:3]:  # as any change does
+        Item.objects.filter(pk=item.pk).update(id=item.pk + 1000)
+    assert list_links(crew.mayor) == paths[:0:-1]
+
+
 def test_dangers_do_not_hide_a_guess_nor_guesses_a_danger():
     crew = rooms.crew()
     dangers = [report_danger(crew, f"{number} rue Haute") for number in range(1, 5)]
