@@ -1,6 +1,6 @@
 """Estimate what this server holds after an alert, from a fraction of a second of typical work.
 
-The constants come from `benchmarks.after_alert`, and `benchmarks.capacity` compares the two.
+The constants were fitted to `benchmarks.after_alert`: see "Size a server for the rush" in benchmarks/README.md.
 """
 
 import os
@@ -25,8 +25,8 @@ SAMPLE_TEMPLATE = (
     '{% for row in rows %}{% if row %}<a href="{{ row.route }}">{{ row|title }}</a>{% endif %}{% endfor %}'
 )
 # The processor time of one form, with its share of the worker's, and of a second of readers, staff and SMS. In samples.
-FORM_COST = 1.6
-FIXED_COST = 25.0
+FORM_COST = 2.5
+FIXED_COST = 42.0
 LOCKED_SHARE = 0.3  # of a form's time, during which SQLite lets nobody else write
 MAX_USED_PROCESSORS = 5  # `boucle serve` starts at most four web processes, and a worker
 RESIDENTS_PER_FORM = 3000  # for each form a second: one resident in five writes within ten minutes
