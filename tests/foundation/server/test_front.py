@@ -24,6 +24,13 @@ def run(coroutine):
         return thread.submit(asyncio.run, coroutine).result()
 
 
+async def wait_until_queued(pool):
+    """Wait for two requests in its queue, and fail rather than spin for ever if one was refused."""
+    async with asyncio.timeout(TIMEOUT):
+        while pool.waiting < 2:
+            await asyncio.sleep(0)
+
+
 class Site:
     """Its forms hang until `release` is set. Its one public page has a version."""
 
@@ -71,8 +78,7 @@ class Site:
 
     async def fill_forms(self):
         forms = [asyncio.create_task(self.request("/form/", [b"a=%d" % number])) for number in range(3)]
-        while self.router.forms.waiting < 2:
-            await asyncio.sleep(0)
+        await wait_until_queued(self.router.forms)
         return forms
 
     def outdate(self, seconds):
@@ -275,12 +281,10 @@ def test_field_work_is_served_while_routine_forms_are_refused(site, monkeypatch,
 
 
 def test_routine_forms_give_way_to_field_work_that_waits_too_long_but_an_emergency_does_not(site):
-    site.router.field.mean_seconds = router.MAX_WAIT_SECONDS + 1
-
     async def night():
         marks = [asyncio.create_task(site.request("/doors/form/", [b"a=1"])) for _team in range(4)]
-        while site.router.field.waiting < 2:
-            await asyncio.sleep(0)
+        await wait_until_queued(site.router.field)
+        site.router.field.mean_seconds = router.MAX_WAIT_SECONDS + 1
         routine, urgent = [(await site.request("/report/", [body]))[0] for body in (b"what=need", b"what=danger")]
         site.release.set()
         return routine, urgent, {status for status, _body in await asyncio.gather(*marks)}
@@ -289,10 +293,9 @@ def test_routine_forms_give_way_to_field_work_that_waits_too_long_but_an_emergen
 
 
 def test_refused_phones_are_told_to_come_back_one_after_another(site):
-    site.router.forms.mean_seconds = 30
-
     async def night():
         forms = await site.fill_forms()
+        site.router.forms.mean_seconds = 30
         answers = [await site.request("/form/", [b"a=1"], [(b"outbox-key", b"k")]) for _phone in range(6)]
         site.release.set()
         await asyncio.gather(*forms)
