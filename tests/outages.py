@@ -21,7 +21,7 @@ class Proxy:
         if not fault or (fault == "lost" and environ["REQUEST_METHOD"] != "POST"):
             return self.application(environ, start)
         if fault == "busy":
-            return [refusal.render(environ, start, can_read_form=False)]
+            return [refusal.render(environ, start, refusal.MIN_PAUSE_SECONDS, can_read_form=False)]
         if fault == "hang":
             self.released.wait(60)
         elif fault == "lost":

@@ -11,7 +11,7 @@ NOT_FROM_A_PAGE = {
     """,
     "a page's script calls it": """
         crisis:hosted_shelter_offers crisis:offers crisis:shelter_offers crisis:sync_entries initiatives:similar
-        territories:address
+        territories:address crisis:alarms
     """,
     "it takes the form of a released page, which has been merged into another": """
         crisis:add_party crisis:alert_calls mutual_aid:call plans:debrief_write plans:end plans:map plans:review

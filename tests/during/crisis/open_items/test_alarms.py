@@ -131,7 +131,7 @@ def test_another_town_and_a_former_member_get_nothing(monkeypatch):
     client = enter(crew.phone)
     poll = client.get(URL).json()["poll"]
     Scope.objects.filter(user=crew.phone).delete()
-    assert "poll" not in client.get(URL).text and Client().get(URL).status_code == 302
+    assert client.get(URL).status_code == 403 and Client().get(URL).status_code == 302
     later = clock.now() + timedelta(minutes=1)
     monkeypatch.setattr(clock, "now", lambda: later)
     assert Client().get(poll).text.startswith("event: expired")

@@ -1,5 +1,6 @@
 """Let a staff page follow new emergencies, and record that one has been opened."""
 
+from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
 from django.middleware.csrf import get_token
 from django.urls import reverse
@@ -25,6 +26,8 @@ def follow_alarms(request: HttpRequest) -> HttpResponseBase:
     """Say where to poll. If `page` shows an unopened emergency, add the token with which to post that it is open."""
     user = current_user.get_member(request)
     territory_ids = tuple(sorted(set(worklist.list_visible_territory_ids(user))))
+    if not (territory_ids or user.is_staff or user.scopes.exists()):
+        raise PermissionDenied
     if not territory_ids:
         return JsonResponse({})
     audience = alarms.Audience(territory_ids, parse_int(request.GET.get("exercise", ""), 0), get_language_code())
