@@ -28,15 +28,18 @@ def find(territory: Territory, keys: Sequence[str]) -> dict[Territory, list[str]
         terms = engine.build_terms(queries.list_details(people))
         # Where the person was not handled, a surname or a door may well be somebody else's.
         sure_terms = replace(terms, phrases=list(filter(engine.is_full_name, terms.phrases)))
-        mentions = _keep_in({crisis for _place, crisis in handling}, _list_mentions(place, terms))
-        mentions += _keep_in(crises, _list_mentions(place, sure_terms))
+        handled = {crisis for owner, crisis in handling if owner == place.pk}
+        mentions = _list_mentions(place, handled, terms) + _list_mentions(place, crises - handled, sure_terms)
         parts = queries.list_own_rows(people)
         found[place] = sorted({*own, *mentions} - {*keys, *(f"{model}:{pk}" for model, pk in parts)})
     return {place: held for place, held in found.items() if held}
 
 
-def _list_mentions(place: Territory, terms: engine.Terms) -> list[str]:
-    return queries.list_mentions(place, terms, [each for each in registry.TABLES.values() if each.crisis])
+def _list_mentions(place: Territory, crises: Collection[int], terms: engine.Terms) -> list[str]:
+    if not crises:
+        return []
+    tables = [each for each in registry.TABLES.values() if each.crisis]
+    return _keep_in(crises, queries.list_mentions(place, terms, tables))
 
 
 def _list_handling_rooms(records: Sequence[str]) -> Rooms:

@@ -61,7 +61,7 @@ def erase_cases(cases: QuerySet[Case]) -> None:
 
 
 def restore_statuses(*, outcomes: dict[str, dict[str, QuerySet[Case]]], **kwargs: Any) -> None:
-    """Give cases that a restore erases again the status that they had when they were erased."""
+    """After a restore, give each erased case its last status, which may be newer than the backup."""
     for status, cases in outcomes.get("listed", {}).items():
         for case in cases.filter(merged_into=None, continued_as=None).exclude(status=status):
             report = reports.Report(source=StatusSource.STAFF, status=status, seen_at=case.status_at)

@@ -47,7 +47,7 @@ def is_recording() -> bool:
 
 
 def is_replaying() -> bool:
-    """What is replayed was allowed when it was done, whatever seems to forbid it in the restored database."""
+    """Return whether an ending is being applied again. It was allowed the first time, so no hold may refuse it."""
     return _scans.get() is not None
 
 
@@ -100,20 +100,18 @@ def replay_on_recovered(former_ids: FormerIds, *, since: datetime) -> None:
     """Apply the endings recorded since a copy was made to the rows that came back from it, and to no others."""
     scans = _scans.set({})
     recovered = _recovered.set(former_ids)
-    for ending in Ending.objects.filter(at__gte=since).order_by("at", "uid"):
+    for ending in filter(_is_about_rows, Ending.objects.filter(at__gte=since).order_by("at", "uid")):
         try:
             with transaction.atomic(), unrecorded():
-                _apply_to_recovered(ending)
+                _apply(ending)
         except Exception:  # the rows must come back all the same
             logger.exception("ending not replayed on recovered rows")
     _recovered.reset(recovered)
     _scans.reset(scans)
 
 
-def _apply_to_recovered(ending: Ending) -> None:
-    is_about_rows = "model" in ending.content or "rows" in ending.content
-    if is_about_rows:
-        _apply(ending)
+def _is_about_rows(ending: Ending) -> bool:
+    return "model" in ending.content or "rows" in ending.content
 
 
 def compute_digest(text: str) -> str:

@@ -24,9 +24,9 @@ ROUNDS = 7
 SAMPLE_TEMPLATE = (
     '{% for row in rows %}{% if row %}<a href="{{ row.route }}">{{ row|title }}</a>{% endif %}{% endfor %}'
 )
-# The processor time of one form, with its share of the worker's, and of a second of readers, staff and SMS. In samples.
-FORM_COST = 2.5
-FIXED_COST = 42.0
+# Costs are processor time, as multiples of `_time_sample`.
+FORM_COST = 2.5  # of one form, with the worker's part
+FIXED_COST = 42.0  # of one second of readers, staff and SMS
 LOCKED_SHARE = 0.3  # of a form's time, during which SQLite lets nobody else write
 MAX_USED_PROCESSORS = 5  # `boucle serve` starts at most four web processes, and a worker
 RESIDENTS_PER_FORM = 3000  # for each form a second: one resident in five writes within ten minutes
@@ -60,7 +60,7 @@ class Measure:
         return self.forms_per_second * RESIDENTS_PER_FORM
 
     @property
-    def is_held_by_disk(self) -> bool:
+    def needs_several_servers(self) -> bool:
         """Whether more processors would not help."""
         return self.disk_rate < self.processor_rate or self.processors >= MAX_USED_PROCESSORS
 

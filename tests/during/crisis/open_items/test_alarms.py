@@ -55,6 +55,7 @@ def report_danger(crew, place="", **options):
 
 
 def open_page(user, path):
+    """Post as alarms.js does. No page has a form for it, and the browser test below runs the script itself."""
     return enter(user).post(f"{URL}?page={path}").status_code
 
 

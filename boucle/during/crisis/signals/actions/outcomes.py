@@ -175,7 +175,10 @@ def _awaits_others(signal: Signal) -> bool:
 
 @site_language()
 def end_erased_emergencies(**kwargs: Any) -> None:
-    """An erasure waits for its emergency to end, so one that has no words left is open only in an old backup."""
+    """After a restore, end the emergencies whose messages are all erased, and their rescue tasks.
+
+    An erasure waits for its emergency to end, so these had ended after the backup was made.
+    """
     readable = Message.objects.exclude(text=MASK).values("signal")
     erased = Signal.objects.filter(queue.OPEN, queue.URGENT, pk__in=Message.objects.filter(text=MASK).values("signal"))
     outcome = site_gettext("Already dealt with before the restore. The person’s data has been erased.")

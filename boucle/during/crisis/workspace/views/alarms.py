@@ -26,7 +26,8 @@ def follow_alarms(request: HttpRequest) -> HttpResponseBase:
     """Say where to poll. If `page` shows an unopened emergency, add the token with which to post that it is open."""
     user = current_user.get_member(request)
     territory_ids = tuple(sorted(set(worklist.list_visible_territory_ids(user))))
-    if not (territory_ids or user.is_staff or user.scopes.exists()):
+    has_access = bool(territory_ids) or user.is_staff or user.scopes.exists()
+    if not has_access:
         raise PermissionDenied
     if not territory_ids:
         return JsonResponse({})
