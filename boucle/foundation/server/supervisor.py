@@ -1,5 +1,6 @@
 """Supervise the web processes and the worker: restart them, and never leave orphans."""
 
+import asyncio
 import errno
 import logging
 import multiprocessing
@@ -162,7 +163,9 @@ def _load_application(target: str, threads: int) -> Any:
     signal: Ctrl-C and systemd each cause two signals, and Granian hangs on the second.
     """
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM})
-    threading.Thread(target=_forward_first_sigterm, name="end", daemon=True).start()
+    loop_started = threading.Event()
+    asyncio.get_event_loop().call_soon(loop_started.set)
+    threading.Thread(target=_forward_first_sigterm, args=[loop_started], name="end", daemon=True).start()
     threading.Thread(target=_exit_with_parent, args=[os.getppid()], name="parent", daemon=True).start()
     return import_string(target.replace(":", "."))(threads)
 
@@ -173,9 +176,10 @@ def _exit_with_parent(parent: int) -> None:
     os.kill(os.getpid(), signal.SIGTERM)
 
 
-def _forward_first_sigterm() -> None:
+def _forward_first_sigterm(loop_started: threading.Event) -> None:
     """Forward the server's SIGTERM, then force an exit after the grace period."""
     signal.sigwait({signal.SIGTERM})
+    loop_started.wait(GRACE_SECONDS)  # the event loop loses a signal that comes before it runs
     if signal.SIGTERM in signal.sigpending():
         signal.sigwait({signal.SIGTERM})
     # Only a delivered signal wakes the event loop, so this thread takes one.

@@ -25,7 +25,10 @@ stop = threading.Event()
 async def hello(scope, receive, send):
     await send({"type": "http.response.start", "status": 200, "headers": []})
     await send({"type": "http.response.body", "body": b"Hello world!"})
-build = lambda threads: hello
+def build(threads):
+    print("loading", file=sys.stderr, flush=True)
+    time.sleep(0.5)
+    return hello
 worker = supervisor.SupervisedWorker(stop, lambda: time.sleep(600))
 try:
     supervisor.serve("127.0.0.1", int(sys.argv[1]), 1, 1, stop, "__main__:build")
@@ -88,6 +91,15 @@ def test_a_signal_to_all_processes_at_once_ends_them_quickly(
     assert process.wait(timeout=8) == 0
     output = (tmp_path / "said").read_text()
     assert "Traceback" not in output and "ended" not in output
+
+
+def test_a_server_that_is_stopped_while_it_loads_ends_quickly(
+    server: tuple[subprocess.Popen[bytes], int], tmp_path: Path
+) -> None:
+    process = server[0]
+    wait_for(lambda: "loading" in (tmp_path / "said").read_text())
+    os.killpg(process.pid, signal.SIGINT)
+    assert process.wait(timeout=supervisor.GRACE_SECONDS - 1) == 0
 
 
 def test_web_processes_end_with_a_server_that_was_killed(server: tuple[subprocess.Popen[bytes], int]) -> None:
