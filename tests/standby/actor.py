@@ -385,6 +385,8 @@ class Actor:
         facts = [fact for fact in facts if not self.is_placed_otherwise(fact, facts)]
         counts = [(mark, label, select_fact(label, filters).count()) for mark, label, filters in facts]
         wrong = [each for each in counts if each[2] != 1 and not (each[2] == 0 and each[0] in held)]
+        households = {mark for mark, label, filters in facts if label == "cases.Case" and filters.get("name") == mark}
+        wrong += [("household in a conflict", *each) for each in counts if each[0] in households and not each[2]]
         wrong += lifecycle_queries.iter_broken_histories(Contribution.objects.filter(situation__gte=first_room))
         for room in Room.objects.filter(pk__gte=first_room):
             wrong += self.list_room_violations(room)

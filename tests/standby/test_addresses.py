@@ -87,6 +87,25 @@ def test_a_household_that_both_sides_placed_is_at_the_door_of_the_address_that_i
     assert (case.street, case.number, case.door) == ("Rue du Four", 3, case.location.house_key)
 
 
+@pytest.mark.parametrize("typed", ["1 rue du Four", "4 clos Perdu"])
+@pytest.mark.parametrize("kept", ["5 route du Col", "3 rue du Four", "4 rue du Collège"])
+def test_a_household_that_both_sides_placed_keeps_no_door_of_the_address_that_is_dropped(subscriber, typed, kept):
+    evacuate()
+    case = add_household(typed)
+    case = merge_apart(case, partial(place, case, "1 rue du Lavoir"), partial(place, case, kept))
+    assert case.door in ("", case.location.house_key) and "Lavoir" not in case.street
+
+
+def test_two_new_households_that_look_like_each_other_both_reach_the_site(subscriber):
+    with transaction.atomic():
+        row = changes.load_row(Case, add_household("1 rue du Four").pk)
+        transaction.set_rollback(True)
+    ids = (1_000_001, 1_000_002)
+    rows = [row | {"id": pk, "key": f"staff:{pk}", "similar_to_id": other} for pk, other in (ids, ids[::-1])]
+    assert Merge({}).apply_all([changes.Change(Case, None, each) for each in rows]) == []
+    assert Case.objects.filter(pk__in=ids).count() == 2 and Case.objects.filter(similar_to__in=ids).exists()
+
+
 def test_a_household_placed_on_the_laptop_moves_to_its_door_under_the_site_s_order(subscriber):
     case = add_household("1 rue du Four")
     case = merge_apart(case, partial(place, case, "2 rue du Lavoir"), evacuate)

@@ -55,13 +55,14 @@ def _merge_teams(merge: Merge) -> None:
 def _assign_doors(merge: Merge) -> None:
     """Columns merge one by one, so a household could have one side's street and the other's number or address."""
     ids = [pk for label, pk in merge.contested if label == "cases.Case"]
+    ids += [each.pk for each in merge.applied if each.model is Case and each.old and _gives_address(each)]
     # A linked row that has another address may have lent its door.
     lenders = Case.objects.filter(merged_into__in=ids).exclude(address="").exclude(address=F("merged_into__address"))
     cases = Case.objects.filter(pk__in=ids).exclude(IS_ADDRESS | Q(street="") | Q(pk__in=lenders.values("merged_into")))
     for situation in Situation.objects.filter(pk__in=cases.values("situation")):
         doors = Doors(situation)
         for case in cases.filter(situation=situation):
-            if case.location.house_key:
+            if case.location.house_key or case.door:
                 doors.assign(case)
                 case.save(update_fields=DOOR_FIELDS)
 

@@ -11,6 +11,7 @@ from typing import Any
 
 from django.db import IntegrityError, InternalError, ProgrammingError, models, transaction
 
+from boucle.during.cases.models import Case
 from boucle.during.crisis.models import LogEntry, Shelter, SituationReport
 from boucle.during.crisis.reports.sections import CITATION
 from boucle.during.crisis.shelters.queries import find_duplicate_shelter
@@ -59,16 +60,21 @@ class Merge:
         journal = self._protect_publications(list(journal))
         pending = _sort_for_writing(journal)
         self.waiting = {change.key for change in pending if change.old is None}
-        for accepts_duplicates in (False, True):
-            count = len(pending) + 1
-            while len(pending) < count:
-                count = len(pending)
-                pending = [each for each in pending if not self._try_apply(each, accepts_duplicates)]
+        pending = self._apply_possible(pending, accepts_duplicates=False)
+        pending = self._apply_possible(pending, accepts_duplicates=True)
+        pending = self._apply_possible(_unlink_lookalikes(pending), accepts_duplicates=True)
         for change in pending:
             if change.old is None and change.model._meta.auto_field:
                 self.mapping[_format_key(change.key)] = None
             elif change.key in self.contested and change.new:
                 self._combine_despite_conflict(change)
+        return pending
+
+    def _apply_possible(self, pending: list[Change], *, accepts_duplicates: bool) -> list[Change]:
+        count = len(pending) + 1
+        while len(pending) < count:
+            count = len(pending)
+            pending = [each for each in pending if not self._try_apply(each, accepts_duplicates)]
         return pending
 
     def map_former_ids(self, journal: Iterable[Change]) -> dict[str, dict[Any, Any]]:
@@ -327,3 +333,19 @@ def _lock_last_of_series(change: Change) -> Any:
 
 def _get_next_number(last: Any) -> int:
     return last.number + 1 if last else 1
+
+
+def _unlink_lookalikes(pending: list[Change]) -> list[Change]:
+    """Let new cases that wait for each other be written: each keeps a link only to one that was made before it.
+
+    A suggestion that two households are the same must not keep both in a conflict, out of the room's sight.
+    """
+    new_ids = {each.pk for each in pending if each.model is Case and each.old is None}
+
+    def waits_for_later(change: Change) -> bool:
+        other_id = change.row["similar_to_id"] if change.model is Case and change.old is None else None
+        return other_id in new_ids and other_id > change.pk
+
+    return [
+        Change(Case, None, each.row | {"similar_to_id": None}) if waits_for_later(each) else each for each in pending
+    ]
