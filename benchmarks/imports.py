@@ -123,7 +123,7 @@ def _time_forms(territory: Any) -> float:
 
 
 def _send_forms(port: int, slug: str, turns: range) -> float:
-    town = night.Night(port, slug, 0, 0, [], (0, 0), False, ["3 rue Haute"], [], [])
+    town = night.Night(port, slug, 0, 0, [], (0, 0), False, ["3 rue Haute"], [], [], "")
 
     async def send(turn: int) -> None:
         await asyncio.sleep(turn * FORM_PAUSE_SECONDS)

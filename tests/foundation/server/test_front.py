@@ -155,6 +155,20 @@ def test_a_declared_emergency_passes_a_queue_that_refuses_other_forms(site, body
     assert run(night()) == [200, 503]
 
 
+def test_a_declared_danger_waits_neither_for_a_slow_request_nor_for_lifts(site, monkeypatch):
+    monkeypatch.setattr(pools, "SLOW_SECONDS", TIMEOUT)
+
+    async def night():
+        lifts = [asyncio.create_task(site.request("/form/", [b"what=transport"])) for _ in range(4)]
+        await wait_until_queued(site.router.lifts)
+        answer = await site.request("/report/", [b"what=danger"])
+        assert answer[0] == 200 and not any(each.done() for each in lifts)
+        site.release.set()
+        await asyncio.gather(*lifts)
+
+    run(night())
+
+
 def test_under_pressure_a_slow_request_does_not_hold_up_its_pool(site, monkeypatch):
     monkeypatch.setattr(pools, "MAX_UNSCHEDULED", 0)
     site.router = router.Router(site.cache, site.cache, threads=2)

@@ -105,7 +105,8 @@ class Signal(models.Model):
     @property
     def discreet_title(self) -> str:
         """Its own title is the start of a message."""
-        return f"{gettext('Signal')} n° {self.pk} · {Topic(self.topic).label}"
+        number = f"{gettext('Signal')} n° {self.pk}"
+        return number if self.topic == Topic.OTHER else f"{number} · {Topic(self.topic).label}"
 
     @property
     def shown_title(self) -> str:

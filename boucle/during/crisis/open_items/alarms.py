@@ -5,7 +5,7 @@ it holds only what an observer may read: no name and no message, and so nothing 
 """
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import lru_cache
 from typing import Any, NamedTuple, Self
 from urllib.parse import urlsplit
@@ -25,6 +25,8 @@ from boucle.foundation.territories.enums import GroupAccess
 
 PROVIDER = "alarms"
 MAX_ROWS = 4  # one of which is kept for what is not a declared danger
+MIN_TIME_ON_SCREEN = timedelta(seconds=5)  # for a declared danger, however many follow it
+MAX_FRESH_ROWS = 10
 MAX_REMEMBERED = 20_000  # items
 
 _paths: dict[tuple[int, str], str] = {}  # by an item's id and key: a stored item is replaced, never changed
@@ -35,6 +37,7 @@ class Alarm(NamedTuple):
     pk: int
     key: str
     rank: int
+    at: datetime
 
 
 @dataclass(frozen=True)
@@ -72,7 +75,7 @@ def list_alarms(audience: Audience) -> list[Alarm]:
     rows = _list_rows(audience.territory_ids, audience.exercise_id, now=stored_queries.start_reading())
     if len(_first_ids) > MAX_REMEMBERED:
         _first_ids.clear()
-    arrivals = [(_first_ids.setdefault((key, rank, at), pk), Alarm(pk, key, rank)) for pk, key, rank, at in rows]
+    arrivals = [(_first_ids.setdefault((key, rank, at), pk), Alarm(pk, key, rank, at)) for pk, key, rank, at in rows]
     return [alarm for _first_id, alarm in sorted(arrivals, reverse=True)]
 
 
@@ -98,9 +101,12 @@ def forget() -> None:
 
 def _choose_shown(alarms: list[Alarm]) -> tuple[Alarm, ...]:
     """A rush of lifts or of guesses must not hide a declared danger, nor old dangers hide anything new."""
-    dangers = [each for each in alarms if each.rank == Rank.DANGER][: MAX_ROWS - 1]
+    dangers = [each for each in alarms if each.rank == Rank.DANGER]
     others = [each for each in alarms if each.rank != Rank.DANGER]
-    return (*dangers, *others[: MAX_ROWS - len(dangers)])
+    newest = dangers[: MAX_ROWS - 1]
+    fresh_from = clock.now() - MIN_TIME_ON_SCREEN
+    fresh = [each for each in dangers[len(newest) : MAX_FRESH_ROWS] if each.at > fresh_from]
+    return (*newest, *fresh, *others[: MAX_ROWS - len(newest)])
 
 
 @lru_cache(maxsize=64)

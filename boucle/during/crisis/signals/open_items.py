@@ -163,7 +163,7 @@ def _describe(signal: Any) -> Words:
     place = signal.unread_place or signal.place
     return Words(
         title=f"{title} ({place})" if place and place not in title else title,
-        discreet_title=f"{signal.discreet_title} ({place})" if place else signal.discreet_title,
+        discreet_title=f"{place} · {signal.discreet_title}" if place else signal.discreet_title,
         person=_name_sender(signal, title),
         status=_format_status(signal),
         url=reverse("crisis:signal", args=[signal.room_id, signal.pk]),

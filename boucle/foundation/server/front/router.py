@@ -28,7 +28,9 @@ BUSY_READS_PER_SECOND = 20
 # Past these ages, a reader waits rather than get a page that may lack an alert: with no check under way, and with one.
 MAX_UNCHECKED_SECONDS, MAX_CHECKING_SECONDS = 2.0, 10.0
 # The urgent answers of the crisis form and of `danger.forms`, in either encoding of a form.
-DECLARES_DANGER = re.compile(rb'(?:^|&|name=")(?:in_danger|what)(?:=|"\r\n\r\n)(?:yes|danger|missing|transport)')
+URGENT_FIELD = rb'(?:^|&|name=")(?:in_danger|what)(?:=|"\r\n\r\n)'
+DECLARES_DANGER = re.compile(URGENT_FIELD + rb"(?:yes|danger|missing)")
+ASKS_FOR_TRANSPORT = re.compile(URGENT_FIELD + rb"transport")
 MAX_SEARCHED_BYTES = 64 * 1024
 ADDRESS_CHECK = "/alerts/address/"  # the end of the path of `crisis:check_address`
 TOKENS = ("/open-items/alarms/", "/offline/token/")  # without which no page shows alarms, and no form is sent again
@@ -40,7 +42,9 @@ class Router:
     def __init__(self, application: Application, cache: PageCache, threads: int) -> None:
         self.cache = cache
         self.scheduler = scheduler = Scheduler()
-        self.emergencies = Pool("emergencies", application, scheduler, 1, share=24)
+        # It waits for no turn, since a staff page may take seconds. A flood has one thread, beside the others.
+        self.emergencies = Pool("emergencies", application, Scheduler(), 1)
+        self.lifts = Pool("lifts", application, scheduler, 1, share=24)
         self.checks = Pool("checks", application, scheduler, 2, share=8)
         self.staff = Pool("staff", application, scheduler, threads, share=8)
         self.field = Pool("field", application, scheduler, 2, share=24)
@@ -53,7 +57,7 @@ class Router:
         # A whole neighbourhood checks its addresses at once. It must delay neither a page nor a call for help.
         self.addresses = Pool("addresses", application, scheduler, 1, share=16)
         self.polls = Pool("polls", application, Scheduler(), 1)  # one short query each
-        self.vital = (self.emergencies, self.staff, self.field, self.tokens, self.reloads, self.addresses)
+        self.vital = (self.emergencies, self.lifts, self.staff, self.field, self.tokens, self.reloads, self.addresses)
         self.last_return = 0.0  # when the last form that was refused is due back
         self.checking: dict[CacheKey, asyncio.Task[None]] = {}
         self.loading: dict[CacheKey, asyncio.Future[None]] = {}
@@ -131,8 +135,8 @@ class Router:
             await body.prefetch()
             if body.is_cut:
                 return None
-            if pool is self.forms and DECLARES_DANGER.search(body.peek(MAX_SEARCHED_BYTES)):
-                pool = self._choose_for_emergency()
+            if pool is self.forms:
+                pool = self._choose_for_form(body.peek(MAX_SEARCHED_BYTES))
             environ["wsgi.input"] = io.BufferedReader(body)
             if self._is_full(pool):
                 seconds = self._book_return(pool)
@@ -145,9 +149,14 @@ class Router:
                 if watcher:
                     watcher.cancel()
 
-    def _choose_for_emergency(self) -> Pool:
-        is_faster = self.forms.expected_wait < self.emergencies.expected_wait and not self._is_full(self.forms)
-        return self.forms if is_faster else self.emergencies
+    def _choose_for_form(self, fields: bytes) -> Pool:
+        if DECLARES_DANGER.search(fields):
+            return self._choose_faster(self.emergencies)
+        return self._choose_faster(self.lifts) if ASKS_FOR_TRANSPORT.search(fields) else self.forms
+
+    def _choose_faster(self, urgent: Pool) -> Pool:
+        is_faster = self.forms.expected_wait < urgent.expected_wait and not self._is_full(self.forms)
+        return self.forms if is_faster else urgent
 
     def _is_full(self, pool: Pool) -> bool:
         """Routine forms give way first: they are also refused while any vital work waits too long."""

@@ -30,6 +30,7 @@ COUNT_BEEPS = "OscillatorNode.prototype.stop = () => { sessionStorage.beeps++; }
 @pytest.fixture(autouse=True)
 def unbuffered(monkeypatch):
     monkeypatch.setattr(snapshots, "REFRESH_SECONDS", 0)
+    monkeypatch.setattr(alarms, "MIN_TIME_ON_SCREEN", timedelta())
 
 
 def enter(user):
@@ -64,6 +65,13 @@ def test_a_new_emergency_comes_first_however_many_older_ones_wait():
     paths = [report_danger(crew, f"{number} rue Haute") for number in range(1, 8)]
     assert list_links(crew.mayor) == paths[::-1][: alarms.MAX_ROWS - 1]
     assert "4 autres" in read_bar(crew.mayor) and "7 rue Haute" in read_bar(crew.mayor)
+
+
+def test_in_a_burst_each_danger_stays_long_enough_to_be_read(monkeypatch):
+    monkeypatch.setattr(alarms, "MIN_TIME_ON_SCREEN", timedelta(hours=1))
+    crew = rooms.crew()
+    paths = [report_danger(crew, f"{number} rue Haute") for number in range(1, 8)]
+    assert list_links(crew.mayor) == paths[::-1]
 
 
 def test_older_ones_that_are_stored_again_do_not_push_a_new_one_off_the_screen():
