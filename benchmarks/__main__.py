@@ -28,7 +28,7 @@ NAMES = (
     "dominos dominos_cases equal_shares evacuation export failover group grouping imports layers lists loop matching "
     "moving ogc opinions order_sms overview pages personal_data plan_import printing propose public_data reading "
     "recall related report room signals long_texts backups recovery slow_network sms standby start static_copy "
-    "streets take_over town uploads votes workshop zones"
+    "streets subscribers take_over town uploads votes workshop zones"
 ).split()
 OUTCOMES = {0: "Met", figures.MISSED_STATUS: "Missed a target"}
 

@@ -142,7 +142,7 @@ def _register_people() -> None:
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
 
     events.people_saved.connect(newcomers.add_people)
-    subscribed.connect(newcomers.add_subscriber)
+    subscribed.connect(newcomers.add_subscribers)
     entries_changed.connect(newcomers.follow_sites, sender=Site)
     post_save.connect(newcomers.update_registered, sender=RegisteredPerson)
     register_periodic(PeriodicTask("earlier evacuations", MINUTE_SECONDS, roll.list_earlier_evacuations))

@@ -29,5 +29,5 @@ alert_text_changed = Signal()  # alert: a shelter that it names has closed or re
 alert_calls_added = Signal()  # situation, subscriber_ids, is_return
 alert_calls_dropped = Signal()  # situation, subscriber_ids
 
-# Sent with `subscriber` once a subscription is confirmed or enrolled, inside the transaction.
+# Sent with `subscribers` once they are confirmed or enrolled, inside the transaction.
 subscribed = Signal()

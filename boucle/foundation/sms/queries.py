@@ -246,6 +246,10 @@ def has_opted_out(number: str) -> bool:
     return OptOut.objects.filter(number=number).exists()
 
 
+def list_opted_out(numbers: Collection[str]) -> set[str]:
+    return set(OptOut.objects.filter(number__in=numbers).values_list("number", flat=True))
+
+
 def find_last_territory(message: IncomingSms) -> Territory | None:
     """Return the territory that last sent an SMS to this message's sender.
 

@@ -1,6 +1,7 @@
 """Look up subscribers, their private links, and the delivery counts of an alert."""
 
 import math
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -155,8 +156,21 @@ def find_subscriber(signer: tokens.TokenSigner, token: str) -> AlertSubscriber |
 
 def has_unsubscribed(destination: str) -> bool:
     """Return whether this number or email address unsubscribed and has not subscribed again since."""
-    has_left = Suppression.objects.filter(digest=compute_digest(destination)).exists()
-    return has_left and not AlertSubscriber.objects.filter(destination=destination, confirmed_at__isnull=False).exists()
+    return bool(list_unsubscribed([destination]))
+
+
+def list_unsubscribed(destinations: Collection[str]) -> set[str]:
+    """Return those for which `has_unsubscribed` is true."""
+    by_digest = {compute_digest(each): each for each in destinations}
+    digests = Suppression.objects.filter(digest__in=by_digest).values_list("digest", flat=True)
+    left = {by_digest[digest] for digest in digests}
+    return left - list_subscribed(left)
+
+
+def list_subscribed(destinations: Collection[str]) -> set[str]:
+    """Return those that have a confirmed subscription, in any territory."""
+    confirmed = AlertSubscriber.objects.filter(destination__in=destinations, confirmed_at__isnull=False)
+    return set(confirmed.values_list("destination", flat=True))
 
 
 def find_by_link(token: str) -> AlertSubscriber | None:

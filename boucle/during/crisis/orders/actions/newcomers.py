@@ -86,10 +86,14 @@ def _correct_site(site: Site, changed: dict[str, list[str]]) -> None:
         status.refresh([case.pk])
 
 
-def add_subscriber(*, subscriber: AlertSubscriber, **kwargs: Any) -> None:
-    for impact in _iter_orders(subscriber.territory_id):
-        if not _adopt_former_entry(subscriber, impact.zone):
-            _order_unlisted(impact.zone, residents.iter_subscribers(impact, [subscriber]))
+def add_subscribers(*, subscribers: Sequence[AlertSubscriber], **kwargs: Any) -> None:
+    own = AlertSubscriber.objects.filter(pk__in=[each.pk for each in subscribers])
+    returning = set(own.filter(replaced__isnull=False).values_list("pk", flat=True))
+    for territory_id in sorted({each.territory_id for each in subscribers}):
+        local = [each for each in subscribers if each.territory_id == territory_id]
+        for impact in _iter_orders(territory_id):
+            new = [each for each in local if not (each.pk in returning and _adopt_former_entry(each, impact.zone))]
+            _order_unlisted(impact.zone, residents.iter_subscribers(impact, new))
 
 
 def _adopt_former_entry(subscriber: AlertSubscriber, zone: Zone) -> bool:

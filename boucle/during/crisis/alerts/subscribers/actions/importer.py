@@ -17,12 +17,15 @@ from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.mutual_aid.register import matching, parser
 from boucle.during.mutual_aid.register.importer import PeopleImporter, attach_warnings
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import person_names, phones
 from boucle.foundation.core.person_names import Name
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.territories.addresses import display, reader
 from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.models import Territory
+
+BATCH_SIZE = 250  # in one transaction, which a call for help may have to wait for
 
 
 @dataclass
@@ -33,6 +36,32 @@ class Findings:
     warnings: list[str] = field(default_factory=list)
     withdrawn: list[int] = field(default_factory=list)  # the ids of the subscriptions that a refusal ends
     languages: dict[int, str] = field(default_factory=dict)  # subscription id → corrected language
+
+
+@dataclass
+class Enrolment:
+    """Saves subscribers in batches. One by one, each would build the audience of every alert in force."""
+
+    user: User
+    known: set[str]  # the destinations that have a subscription, saved or waiting
+    waiting: dict[str, subscriptions.Details] = field(default_factory=dict)  # by destination
+    created_ids: list[int] = field(default_factory=list)
+
+    def find_same(self, details: subscriptions.Details) -> AlertSubscriber | None:
+        if details.destination in self.waiting:
+            self.flush()
+        return subscriptions.find_same(details) if details.destination in self.known else None
+
+    def add(self, details: subscriptions.Details) -> None:
+        if details.destination in self.waiting or len(self.waiting) >= BATCH_SIZE:
+            self.flush()
+        self.known.add(details.destination)
+        self.waiting[details.destination] = details
+
+    def flush(self) -> None:
+        if self.waiting:
+            self.created_ids += subscriptions.enrol_all(self.waiting.values(), user=self.user)
+        self.waiting.clear()
 
 
 class SubscriberImporter(PeopleImporter):
@@ -52,12 +81,13 @@ class SubscriberImporter(PeopleImporter):
         sources = {person.source for person, _row in accepted}
         for person in (each for each in parsed.skipped + parsed.people if each.source not in sources):
             report.add(person.line, Display(person.name), Outcome.LEFT_OUT, source=person.source)
+        destinations = {each for _person, row in accepted for each in row.destinations}
+        enrolment = Enrolment(self.user, queries.list_subscribed(destinations))
         if not is_dry_run:
             # Remembered, so that an older file does not enrol them again.
             subscriptions.unsubscribe(queries.select_subscribers(self.territory).filter(pk__in=findings.withdrawn))
             for pk, language in findings.languages.items():
                 queries.select_subscribers(self.territory).filter(pk=pk).update(language=language)
-            destinations = [each for _person, row in accepted for each in row.destinations]
             listed = queries.select_subscribers(self.territory).filter(destination__in=destinations)
             imports_actions.confirm(AlertSubscriber, listed.values_list("pk", flat=True))
         own_reader = reader.Reader(self.territory)
@@ -66,7 +96,7 @@ class SubscriberImporter(PeopleImporter):
             location = own_reader.read(row.address)
             wanted = _list_details(person, row, location, self.territory)
             keys = {(each.destination, location.key) for each in wanted}
-            outcome = Outcome.KNOWN if keys <= seen else _foresee_outcome(wanted, findings)
+            outcome = Outcome.KNOWN if keys <= seen else _foresee_outcome(wanted, findings, enrolment)
             seen |= keys
             numbers = (phones.format_for_display(each, self.territory.country) for each in row.numbers)
             details = [display.describe(location), *numbers, *row.emails, *row.remarks]
@@ -78,8 +108,9 @@ class SubscriberImporter(PeopleImporter):
                 source=person.source,
             )
             for each in () if is_dry_run else wanted:
-                if subscriptions.enrol(each, user=self.user) and (created := subscriptions.find_same(each)):
-                    report.saved_ids.append(created.pk)
+                enrolment.add(each)
+        enrolment.flush()
+        report.saved_ids += enrolment.created_ids
         attach_warnings(report, findings.warnings)
         return report
 
@@ -87,10 +118,10 @@ class SubscriberImporter(PeopleImporter):
         subscriptions.remove_subscribers(queries.select_subscribers(self.territory).filter(pk__in=ids))
 
 
-def _foresee_outcome(wanted: Sequence[subscriptions.Details], findings: Findings) -> Outcome:
+def _foresee_outcome(wanted: Sequence[subscriptions.Details], findings: Findings, enrolment: Enrolment) -> Outcome:
     outcome = Outcome.KNOWN
     for each in wanted:
-        if (stored := subscriptions.find_same(each)) is None:
+        if (stored := enrolment.find_same(each)) is None:
             return Outcome.NEW
         added = {*each.other_numbers, *each.remarks.splitlines()} - {
             *stored.other_numbers,
@@ -113,6 +144,9 @@ def _select_rows_to_enrol(
     for person, row in former:
         _report_excluded(findings, person, row, territory)
     in_file = refusals.Refusals(listed, former)
+    destinations = {each for _person, row in listed for each in row.destinations}
+    unsubscribed = queries.list_unsubscribed(destinations)
+    opted_out = sms_queries.list_opted_out(destinations)
     for person, row in listed:
         if row.refusal:
             _report_skipped(findings, person, _("the row says “%(words)s”") % {"words": row.refusal})
@@ -125,11 +159,11 @@ def _select_rows_to_enrol(
         _report_existing_subscriptions(findings, person, row.refused, territory, row.withdrawn)
         in_file.remove_refused(row)
         findings.warnings += _format_problems(person, row)
-        if any(map(queries.has_unsubscribed, row.destinations)):
+        if unsubscribed.intersection(row.destinations):
             _report_skipped(findings, person, _("they unsubscribed or were removed; enrol them by hand if they ask"))
         elif row.destinations:
             accepted.append((person, row))
-            if any(map(sms_queries.has_opted_out, filter(phones.is_mobile, row.numbers))):
+            if any(each in opted_out and phones.is_mobile(each) for each in row.numbers):
                 findings.warnings.append(_("%(name)s (%(source)s) replied STOP, and gets no SMS.") % vars(person))
         else:
             _report_skipped(findings, person, _("no usable phone number or email address"))
@@ -194,6 +228,8 @@ def _report_existing_subscriptions(
     `withdrawn` holds the numbers and email addresses at which the person clearly refuses alerts. Mark a subscription
     for removal only if its destination is in `withdrawn`, and staff enrolled it under this person's name alone.
     """
+    if not destinations:
+        return
     removed = set()
     remaining = set()
     for each in queries.select_subscribers(territory).filter(destination__in=destinations):

@@ -1,6 +1,6 @@
 """Sign up, confirm, enrol and remove subscribers."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 
@@ -22,6 +22,7 @@ from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.mutual_aid.register import remarks
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, person_names
+from boucle.foundation.core.actions import insert
 from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
@@ -117,9 +118,11 @@ def _create_subscriber(details: Details, enrolled_by: User | None = None) -> Ale
         contact = Contact.objects.create(
             purpose=Purpose.SUBSCRIBER, email=details.destination, consent_at=clock.now(), keep_until=date.max
         )
-    return AlertSubscriber.objects.create(
-        **vars(details), contact=contact, created_at=clock.now(), enrolled_by=enrolled_by
-    )
+    subscriber = AlertSubscriber(**vars(details), contact=contact, created_at=clock.now(), enrolled_by=enrolled_by)
+    subscriber.confirmed_at = subscriber.created_at if enrolled_by else None
+    subscriber.store_location()
+    insert(subscriber)
+    return subscriber
 
 
 def _send_code(subscriber: AlertSubscriber) -> None:
@@ -170,8 +173,12 @@ def confirm_code(*, subscriber: AlertSubscriber, code: str) -> None:
         dispatch.queue_current_alerts(subscriber.pk)
 
 
+def _lock_territories(*ids: int) -> None:
+    """A form or a file that is sent twice waits here."""
+    list(Territory.objects.select_for_update(no_key=True).filter(pk__in=ids).order_by("pk").values_list("pk"))
+
+
 def _select_same_destination(territory_id: int, destination: str) -> QuerySet[AlertSubscriber]:
-    Territory.objects.select_for_update(no_key=True).get(pk=territory_id)  # a form submitted twice waits here
     return AlertSubscriber.objects.filter(territory=territory_id, destination=destination, confirmed_at__isnull=False)
 
 
@@ -180,6 +187,7 @@ def _confirm_subscriber(subscriber: AlertSubscriber) -> AlertSubscriber:
 
     An earlier subscription for a different street address, such as a parent's home, stays separate.
     """
+    _lock_territories(subscriber.territory_id)
     earlier = _select_same_destination(subscriber.territory_id, subscriber.destination).exclude(pk=subscriber.pk)
     earlier.filter(enrolled_by=None).update(language=subscriber.language, push_keys=subscriber.push_keys)
     for previous in earlier:
@@ -193,7 +201,7 @@ def _confirm_subscriber(subscriber: AlertSubscriber) -> AlertSubscriber:
         replace_subscriber(previous, by=subscriber)
     subscriber.confirmed_at = subscriber.confirmed_at or clock.now()
     subscriber.save(update_fields=["confirmed_at", "name", "remarks", "other_numbers"])
-    events.subscribed.send(AlertSubscriber, subscriber=subscriber)
+    events.subscribed.send(AlertSubscriber, subscribers=[subscriber])
     return subscriber
 
 
@@ -206,7 +214,7 @@ def replace_subscriber(previous: AlertSubscriber, *, by: AlertSubscriber) -> Non
 
 
 def find_same(details: Details) -> AlertSubscriber | None:
-    known = list(_select_same_destination(details.territory.pk, details.destination))
+    known = _select_same_destination(details.territory.pk, details.destination)
     return next((each for each in known if _is_same_address(each, details.location)), None)
 
 
@@ -222,6 +230,7 @@ def enrol(details: Details, *, user: User) -> bool:
     A known number with a new street address gets a new subscription, because two people or two homes may share a
     number.
     """
+    _lock_territories(details.territory.pk)
     same = find_same(details)
     if same is None:
         enrol_new([details], user=user)
@@ -242,15 +251,28 @@ def enrol(details: Details, *, user: User) -> bool:
 
 
 @transaction.atomic
-def enrol_new(people: Iterable[Details], *, user: User) -> None:
-    """Subscribe people who have no subscription. The audience of each alert in force is built once for them all."""
-    ids = []
+def enrol_all(people: Collection[Details], *, user: User) -> list[int]:
+    """Like `enrol`, for people whose destinations all differ. Return the ids of the new subscriptions."""
+    _lock_territories(*{each.territory.pk for each in people})
+    taken = queries.list_subscribed([each.destination for each in people])
+    new = []
     for details in people:
-        created = _create_subscriber(details, user)
-        AlertSubscriber.objects.filter(pk=created.pk).update(confirmed_at=clock.now())
-        events.subscribed.send(AlertSubscriber, subscriber=created)
-        ids.append(created.pk)
-    dispatch.queue_current_alerts(*ids)
+        if details.destination in taken and find_same(details):
+            enrol(details, user=user)
+        else:
+            new.append(details)
+    return enrol_new(new, user=user)
+
+
+@transaction.atomic
+def enrol_new(people: Iterable[Details], *, user: User) -> list[int]:
+    """Subscribe people who have no subscription. The audience of each alert in force is built once for them all."""
+    created = [_create_subscriber(details, user) for details in people]
+    ids = [each.pk for each in created]
+    if created:
+        events.subscribed.send(AlertSubscriber, subscribers=created)
+        dispatch.queue_current_alerts(*ids)
+    return ids
 
 
 def has_name(subscriber: AlertSubscriber, name: str) -> bool:
