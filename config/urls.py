@@ -9,7 +9,8 @@ from boucle.during.crisis import urls as crisis_urls
 from boucle.during.crisis.workspace import urls
 
 urlpatterns = [
-    # Routes are tried in order, so those of a rush come first.
+    # Routes are tried in order, so the API's few come first, then those of a rush.
+    path("", include("boucle.commons.opendata.urls")),
     # The debrief needs lessons, which the crisis room cannot import. Its routes stay in the crisis namespace.
     path("", include(([*crisis_urls.urlpatterns, *debrief_urls.urlpatterns], crisis_urls.app_name))),
     path("", include("boucle.during.mutual_aid.urls")),
@@ -29,7 +30,6 @@ urlpatterns = [
     # Starting or closing a situation needs `crisis`, which `moderation` and `plans` cannot import. The routes stay
     # in their namespaces.
     path("", include(([*urls.urlpatterns, *moderation_urls.urlpatterns], moderation_urls.app_name))),
-    path("", include("boucle.commons.opendata.urls")),
     path("", include("boucle.before.town.urls")),
     path("", include(([*urls.plan_patterns, *plans_urls.urlpatterns], plans_urls.app_name))),
     path("", include("boucle.before.dominos.urls")),

@@ -40,6 +40,17 @@ class _Slot:
         return arrived_at < (ended_at + MAX_AGE if is_reload else started_at)
 
 
+def share_for(request: HttpRequest, key: Hashable, compute: Callable[[], T], *, max_age: timedelta) -> T:
+    """Like `share`, for what is too slow to compute for each page that somebody opens, and may be a little old."""
+    slot = _find_slot(request, key)
+    with slot.lock:
+        if slot.period is None or not timedelta() <= clock.now() - slot.period[0] < max_age:
+            started_at = clock.now()
+            slot.value = compute()
+            slot.period = (started_at, clock.now())
+        return cast(T, slot.value)
+
+
 def share(
     request: HttpRequest, key: Hashable, render: Callable[[], T], *, on_reuse: Callable[[T], object] | None = None
 ) -> T:
@@ -49,9 +60,7 @@ def share(
     `render` logs its first reader, and `on_reuse` each of the others.
     """
     arrived_at = request.META.get(ARRIVED_AT) or clock.now()
-    # Components leave out what a read-only member may not use, and an observer gets no names.
-    audience = (viewer.is_read_only(request), viewer.is_observer(request))
-    slot = get_slot(key, audience, get_language_code(), timezone.get_current_timezone())
+    slot = _find_slot(request, key)
     with slot.lock:
         is_reused = slot.can_serve(arrived_at, is_reload=RELOAD_HEADER in request.META)
         if not is_reused:
@@ -63,6 +72,12 @@ def share(
     if is_reused and on_reuse:
         on_reuse(value)
     return value
+
+
+def _find_slot(request: HttpRequest, key: Hashable) -> _Slot:
+    # Components leave out what a read-only member may not use, and an observer gets no names.
+    audience = (viewer.is_read_only(request), viewer.is_observer(request))
+    return get_slot(key, audience, get_language_code(), timezone.get_current_timezone())
 
 
 @lru_cache(maxsize=MAX_FRAGMENTS)

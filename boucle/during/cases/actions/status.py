@@ -19,14 +19,14 @@ CHUNK_SIZE = 2000
 DEFAULT_ROUND_HOURS = 24
 
 
-@transaction.atomic
+@transaction.atomic(savepoint=False)
 def add_updates(updates: Sequence[StatusUpdate]) -> list[Case]:
     """Save the updates, and return the cases that they concern, as they now are."""
     bulk_insert(updates)
     return refresh({update.case_id for update in updates})
 
 
-@transaction.atomic
+@transaction.atomic(savepoint=False)
 def refresh(case_ids: Iterable[int]) -> list[Case]:
     """Compute the status of these cases again, or that of the cases into which they were merged."""
     return [root for ids in iter_chunks(case_ids) for root in _refresh_chunk(ids)]

@@ -86,7 +86,7 @@ def _measure_once(hour: str) -> Measure:
 
 
 def measure() -> Measure:
-    sample_seconds = statistics.median(_time_sample() for _round in range(ROUNDS))
+    sample_seconds = min(_time_sample() for _round in range(ROUNDS))  # other work only ever adds time
     return Measure(count_processors(), sample_seconds, _time_sync() if connection.vendor == "sqlite" else None)
 
 

@@ -16,6 +16,7 @@ MAP_URL_PATTERNS = [
     re.compile(rf"[#?&/]map=\d+(?:\.\d+)?/({NUMBER})/({NUMBER})"),
     re.compile(rf"[?&]lat=({NUMBER})&lon=({NUMBER})"),
 ]
+TWO_NUMBERS = re.compile(r"\d\D+\d")
 DECIMAL_PAIR = re.compile(rf"^\(?\s*({DECIMAL})\s*°?\s*[;,/\s]\s*({DECIMAL})\s*°?\s*\)?$")
 HEMISPHERES = {"N": (0, 1), "S": (0, -1), "E": (1, 1), "O": (1, -1), "W": (1, -1)}
 HEMISPHERE_NAMES = {
@@ -39,6 +40,8 @@ HEMISPHERE_BEFORE = re.compile(rf"\b([NSEOW])\s*{ANGLE}")
 
 def parse_point(value: str) -> tuple[float, float] | None:
     line = " ".join(value[:MAX_INPUT_LENGTH].split())
+    if not TWO_NUMBERS.search(line):  # most addresses, which are read by the thousand
+        return None
     return _parse_map_url(line) or _parse_decimal_pair(line.strip("[] ")) or _parse_dms(line)
 
 

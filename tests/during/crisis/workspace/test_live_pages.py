@@ -14,7 +14,7 @@ from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import CaseAccess, Signal
 from boucle.during.crisis.people.actions import new_cases
-from boucle.during.crisis.workspace.views.board import MAX_MAP_SIGNALS
+from boucle.during.crisis.workspace.views.board import FULL_MAP_AGE, MAX_MAP_SIGNALS
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock, ids
 from boucle.foundation.live import fragments
@@ -175,6 +175,17 @@ def test_a_crowded_overview_map_keeps_dangers_and_closed_roads_and_counts_the_re
     assert "<title>Sur le toit" in page and "<title>Pont fermé" in page
     assert "7 autres lieux sur la carte complète" in page
     assert read("crisis:map").count("<tr data-lat") == MAX_MAP_SIGNALS + 8
+
+
+def test_only_a_crowded_map_is_kept_for_a_few_seconds(crew, read):
+    read()
+    add_signals(crew, 1, lat=45.74, lon=4.91, urgency=2, title="Sur le toit")
+    assert "<title>Sur le toit" in read()
+    add_signals(crew, MAX_MAP_SIGNALS + 6, lat=45.73, lon=4.91)
+    read()
+    add_signals(crew, 1, lat=45.74, lon=4.92, urgency=2, title="Dans la cave")
+    with clock.freeze(clock.now() + FULL_MAP_AGE):
+        assert "<title>Dans la cave" in read()
 
 
 def test_a_page_that_was_given_an_older_fragment_asks_again(crew, page, live_server):

@@ -1,5 +1,6 @@
 """The overview of a crisis."""
 
+from datetime import timedelta
 from typing import Any, NamedTuple
 
 from django.core.exceptions import PermissionDenied
@@ -26,6 +27,7 @@ from boucle.foundation.situations.models import Situation
 
 MAX_MAP_SIGNALS = 100  # more would cover the small map
 MAX_ROWS = 5
+FULL_MAP_AGE = timedelta(seconds=5)  # an open overview asks for its map every ten
 
 
 class _Live(NamedTuple):
@@ -91,16 +93,30 @@ def _render_live(ctx: RoomContext) -> _Live:
 
 
 def _share_picture(request: HttpRequest, ctx: RoomContext) -> str:
-    return fragments.share(request, ("map", ctx.room.pk), lambda: _render_picture(ctx))
+    return fragments.share(request, ("map", ctx.room.pk), lambda: _render_picture(request, ctx))
 
 
-def _render_picture(ctx: RoomContext) -> str:
+def _draw_map(ctx: RoomContext, left_out: int) -> dict[str, Any]:
+    room = ctx.room
+    needs = queries.list_unmet_needs(room, ctx.user)
+    shown = places.list_places(room, needs, limit=MAX_MAP_SIGNALS if left_out else None)
+    drawing = places.build_map(room.situation.territory, shown, places.list_published_coordinates(room))
+    return {"places": shown, "left_out": left_out, "map": drawing}
+
+
+def _share_map(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
+    """A map that is too full to show every marker is half of the overview's cost, so it is kept a few seconds."""
+    left_out = places.count_left_out(ctx.room, MAX_MAP_SIGNALS)
+    if not left_out:
+        return _draw_map(ctx, left_out)
+    key = ("full map", ctx.room.pk)
+    return fragments.share_for(request, key, lambda: _draw_map(ctx, left_out), max_age=FULL_MAP_AGE)
+
+
+def _render_picture(request: HttpRequest, ctx: RoomContext) -> str:
     """Render the alerts, map, warnings and activity. A room's members see every theme, so all get the same."""
     room = ctx.room
     territory = room.situation.territory
-    left_out = places.count_left_out(room, MAX_MAP_SIGNALS)
-    needs = queries.list_unmet_needs(room, ctx.user)
-    shown = places.list_places(room, needs, limit=MAX_MAP_SIGNALS if left_out else None)
     context = {
         "room": room,
         "page_date": clock.now(),
@@ -109,9 +125,7 @@ def _render_picture(ctx: RoomContext) -> str:
         "gauges": gauges_queries.list_gauges(territory),
         "coverage": coverage.get_coverage(territory),
         "alerts": overview.list_alerts_in_force(room),
-        "places": shown,
-        "left_out": left_out,
-        "map": places.build_map(territory, shown, places.list_published_coordinates(room)),
+        **_share_map(request, ctx),
         "seats": queries.list_seats(room),
         "changes": overview.list_changes(room),
         "phase": describe_phase(room),
