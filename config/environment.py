@@ -205,7 +205,6 @@ def _build_sqlite_settings(path: str) -> dict[str, Any]:
             "transaction_mode": "IMMEDIATE",
             "init_command": (
                 "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA cache_size=-32768;PRAGMA temp_store=MEMORY;"
-                "PRAGMA mmap_size=268435456;"  # a write empties every other connection's own cache
             ),
         },
     }

@@ -119,7 +119,7 @@ def front(transactional_db, monkeypatch):
     application = asgi.build_application(threads=1)
     application.cache.clear()
     with ServerThread(1) as server, ServerThread(1) as loop_thread:
-        for pool in (*application.scheduler.pools, application.polls):
+        for pool in (*application.scheduler.pools, application.emergencies, application.polls):
             pool.executor = server
         yield Front(application, loop_thread)
         server.submit(connections.close_all).result()
