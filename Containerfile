@@ -5,6 +5,7 @@ RUN useradd --system --uid 999 --home-dir /var/lib/boucle boucle && install -d -
 COPY pyproject.toml setup.py README.md LICENSE requirements-runtime.lock /sources/
 COPY boucle /sources/boucle
 COPY config /sources/config
+COPY docs/guides /sources/docs/guides
 COPY deploy /sources/deploy
 RUN sh /sources/deploy/install && rm -r /sources
 ENV PATH=/opt/boucle/bin:$PATH

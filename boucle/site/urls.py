@@ -6,6 +6,7 @@ from boucle.site.data_rights import views as data_rights_views
 from boucle.site.departures.views import end_access
 from boucle.site.group import views as group_views
 from boucle.site.group.access import edit_group_access
+from boucle.site.guides import views as guides_views
 from boucle.site.languages.views import set_language
 from boucle.site.membership import views as membership_views
 from boucle.site.participation.codes import enter_code
@@ -41,8 +42,8 @@ urlpatterns = [
     path("rights/<slug:key>/", legal.short_notice, name="short_notice"),
     path("accessibility/", legal.accessibility_statement, name="accessibility"),
     path("charter/", pages.charter, name="charter"),
-    path("guide/", pages.guide_list, name="guides"),
-    path("guide/<str:role>/", pages.guide_detail, name="guide"),
+    path("guide/", guides_views.guide_list, name="guides"),
+    path("guide/<str:role>/", guides_views.guide_detail, name="guide"),
     path("logo/<slug:key>.webp", setup_views.logo_image, name="logo"),
     path("t/<slug:slug>/logo/", membership_views.edit_profile, name="territory_logo"),
     path("t/<slug:slug>/settings/", membership_views.edit_profile, name="territory_settings"),

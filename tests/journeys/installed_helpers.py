@@ -7,6 +7,7 @@ TAKEN = (
     "requirements-runtime.lock",
     "pyproject.toml",
     "setup.py",
+    "docs/guides",
     "README.md",
     "LICENSE",
 )

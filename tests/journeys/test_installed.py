@@ -36,7 +36,8 @@ def environment(tmp_path_factory: pytest.TempPathFactory) -> Path:
     sources.mkdir()
     for name in TAKEN:
         if (SOURCES / name).is_dir():
-            shutil.copytree(SOURCES / name, sources / name, ignore=shutil.ignore_patterns("*.mo", "__pycache__"))
+            ignore = shutil.ignore_patterns("*.mo", "__pycache__")
+            shutil.copytree(SOURCES / name, sources / name, symlinks=True, ignore=ignore)
         else:
             shutil.copy(SOURCES / name, sources / name)
     left = sources / "build" / "lib" / "boucle" / "left_by_an_earlier_build.py"

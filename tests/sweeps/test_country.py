@@ -19,20 +19,10 @@ from config import translations
 from tests.factories import contributions
 from tests.sweeps import routes
 from tests.sweeps.facts import build_real_town
+from tests.sweeps.foreign_words import FOREIGN, FRENCH
 from tests.sweeps.readings import read_text, walk_site
 
 pytestmark = [pytest.mark.essential, pytest.mark.slow, pytest.mark.usefixtures("db", "gateway")]
-FRENCH = re.compile(
-    r"(?i:\bmairies?\b|\bmaires?\b|pr[ée]fe(ts?|cts?|ctures?|ctoral\w*)\b|plans? (communal )?de sauvegarde"
-    r"|conseil municipal|licence ouverte|etalab|gendarm|intercommunalité|réserve communale|cyclone|volcan|avalanche"
-    r"|géorisques|vigicrues|ecowatt|météo-france|hub’eau|enedis|\.gouv\.fr|défenseur des droits|Europe/Paris)"
-    r"|\b(GASPAR|EHPAD|RGAA|DICRIM|PCS|PICS|CCAS|ARS|SDIS|SAMU|ORSEC|CNIL|INSEE|FR-Alert|CGCT)\b|(tel|sms):(15|17|18|114)\b"
-)
-BELGIAN = re.compile(
-    r"(?i:bourgmestre|burgomaster|gouverneur|governor|échevin|maison communale|conseil communal|moniteur belge"
-    r"|be-alert|phase communale|Europe/Brussels|arrêté royal|\bunia\b)|\b(CPAS|PGUI|IRM|Dir-PC-Ops|112 BE)\b|tel:101\b"
-)
-FOREIGN = {"BE": FRENCH, "FR": BELGIAN}
 TOWNS = {"BE": "Esneux", "FR": "Nantua"}
 OF_BOTH = {
     "the API is the same on every site": "opendata:openapi",

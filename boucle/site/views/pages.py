@@ -1,10 +1,10 @@
-"""Static pages: legal notice, moderation charter and guides.
+"""Static pages: the legal notice and the moderation charter.
 
 Long texts have one template per language (`templates/site/texts`) instead of translated messages.
 """
 
 from django.conf import settings
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
@@ -15,17 +15,10 @@ from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.basemap import photos, tile_source
+from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import profiles
 from boucle.site import queries
 
-GUIDES = {
-    "resident": _("Guide for residents"),
-    "referent": _("Guide for referents"),
-    "coordinator": _("Guide for coordinators"),
-    "plans": _("Guide to emergency plans"),
-    "crisis": _("Guide for the crisis team"),
-    "administrator": _("Guide for administrators"),
-}
 REASON_EXPLANATIONS = {
     Reason.OFF_TOPIC: _("It concerns another place, or has nothing to do with mutual aid here."),
     Reason.UNVERIFIABLE: _("Nobody answers, or nothing allows us to check that the place or the help exists."),
@@ -40,9 +33,15 @@ REASON_EXPLANATIONS = {
 }
 
 
-def render_static_page(request: HttpRequest, template: str, context: dict[str, object]) -> HttpResponse:
+def enter_visitor_place(request: HttpRequest) -> Territory | None:
+    """Give a page of the whole site the header, the language and the country of the visitor's commune."""
     place = layout.find_visitor_commune(request) or queries.get_only_territory()
     layout.set_page_context(request, place, None)
+    return place
+
+
+def render_static_page(request: HttpRequest, template: str, context: dict[str, object]) -> HttpResponse:
+    place = enter_visitor_place(request)
     return page_cache.mark_public(render(request, template, context), place)
 
 
@@ -71,17 +70,3 @@ def charter(request: HttpRequest) -> HttpResponse:
     return render_static_page(
         request, "site/charter.html", {"title": _("How listings are reviewed"), "reasons": reasons}
     )
-
-
-@require_safe
-def guide_list(request: HttpRequest) -> HttpResponse:
-    """List the user guides."""
-    return render_static_page(request, "site/guides.html", {"title": _("User guide")})
-
-
-@require_safe
-def guide_detail(request: HttpRequest, role: str) -> HttpResponse:
-    """Show the user guide for a role."""
-    if role not in GUIDES:
-        raise Http404
-    return render_text_page(request, f"guide_{role}", GUIDES[role], is_guide=True)
