@@ -6,16 +6,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from django.db.models import Case, Exists, F, Q, Subquery, When, prefetch_related_objects
+from django.db.models import Case, F, Q, When, prefetch_related_objects
 
-from boucle.after.library.enums import NotebookPreset
-from boucle.after.library.models import Notebook
 from boucle.before.plans import queries as plans_queries
 from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Plan
 from boucle.before.town.models import Risk
 from boucle.before.town.risks import queries as risks_queries
 from boucle.before.town.risks.advice import Advice
+from boucle.commons.plugins.registry import Link, list_plugins
 from boucle.during.crisis.alerts import banner
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
@@ -131,18 +130,18 @@ def list_advice(territory: Territory) -> list[tuple[Risk, Advice]]:
 
 class PublicContent(NamedTuple):
     has_plan: bool
-    notebooks: dict[str, str]  # slugs, by preset
+    links: list[Link]  # from the plugins
 
 
 @territories_queries.cache_by_revision
 def get_public_content(place: Territory) -> PublicContent:
-    """Return what residents' menus may offer. A commune without its own kit gets its group's."""
+    """Return what residents' menus may offer."""
     plans = plans_queries.list_territory_plans(place).exclude(opened_at=None)
     if place.level != Level.COMMUNE:
         plans |= Plan.objects.filter(pk__in=plans_queries.list_inner_public_plans(place).values("pk"))
-    notebooks = Notebook.objects.filter(territory__inward__inside=place, is_open=True)
-    nearest = notebooks.order_by("territory__inward__distance").values("slug")
-    slugs = [Subquery(nearest.filter(preset=preset)[:1]) for preset in NotebookPreset.values]
-    has_plan, *found = Territory.objects.filter(pk=place.pk).values_list(Exists(plans), *slugs).get()
-    by_preset = zip(NotebookPreset.values, found, strict=True)
-    return PublicContent(has_plan, {preset: slug for preset, slug in by_preset if slug})
+    return PublicContent(plans.exists(), [link for plugin in list_plugins() for link in plugin.list_menu_links(place)])
+
+
+@territories_queries.cache_by_revision
+def list_readings(place: Territory) -> list[Link]:
+    return [link for plugin in list_plugins() for link in plugin.list_readings(place)]

@@ -19,7 +19,6 @@ from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.events import group_access_changed
 from boucle.foundation.territories.models import Territory
 from boucle.site.departures import actions as departures_actions
-from boucle.together.consultations.panel import actions as panel_actions
 
 
 def register() -> None:
@@ -40,7 +39,6 @@ def register() -> None:
         "departure": departures_actions.replay_departure,
         "account": _erase_accounts,
         "contribution": _erase_contributions,
-        "panel": _leave_panels,
         "circle": _leave_circles,
         "opt-out": _set_opt_out,
         "group access": _limit_group_access,
@@ -61,11 +59,6 @@ def _erase_accounts(users: Rows) -> None:
 def _erase_contributions(rows: Rows) -> None:
     for row in rows.filter(erased_at=None):
         lifecycle_actions.erase(contribution=row, by=Principal(author_of=row.uid))
-
-
-def _leave_panels(contacts: Rows, is_struck: bool) -> None:
-    for contact in contacts:
-        panel_actions.opt_out(panellist=contact.panellist, is_struck=is_struck)
 
 
 def _leave_circles(members: Rows) -> None:

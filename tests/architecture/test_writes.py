@@ -74,3 +74,22 @@ def test_only_actions_write_to_the_database() -> None:
 )
 def test_writes_are_distinguished_from_other_calls(source: str, is_write: bool) -> None:
     assert bool(_find_writes(source)) is is_write
+
+
+READING_NAME = re.compile(r"_?(list|select)_")
+WRITING_STEP = re.compile(r"@transaction\.atomic|\b(add_cases|add_rows|insert_rows)\(")
+
+
+def _list_misnamed_writers(path: Path) -> list[str]:
+    functions = [node for node in ast.parse(path.read_text("utf-8")).body if isinstance(node, ast.FunctionDef)]
+    return [
+        f"{path.relative_to(ROOT)}:{node.name}"
+        for node in functions
+        if READING_NAME.match(node.name)
+        if _find_writes(ast.unparse(node)) or WRITING_STEP.search(ast.unparse(node))
+    ]
+
+
+def test_a_function_that_writes_is_not_named_like_a_read() -> None:
+    paths = [path for path in ROOT.rglob("*.py") if "action" in path.as_posix()]
+    assert [name for path in paths for name in _list_misnamed_writers(path)] == []

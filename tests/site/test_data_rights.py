@@ -1,6 +1,8 @@
 """Requests that cross from a village to its group, the resident's page, the officer's file and the notices."""
 
+import io
 import re
+import zipfile
 from io import BytesIO
 from types import SimpleNamespace
 
@@ -122,7 +124,8 @@ def test_the_officers_file_follows_the_settings_and_the_inventory(settings, lang
 
 def test_a_belgian_file_names_the_belgian_authority():
     place = territories.open_belgian("BE-62122")
-    text = client_for(accounts.coordinator(place)).get(reverse("site:officer_file", args=[place.slug, "html"])).text
+    file = client_for(accounts.coordinator(place)).get(reverse("site:officer_file", args=[place.slug, "odt"])).content
+    text = zipfile.ZipFile(io.BytesIO(file)).read("content.xml").decode()
     assert "30 juillet 2018" in text and "CNIL" not in text
 
 

@@ -98,27 +98,27 @@ def test_every_theme_has_its_icon(db: None) -> None:
 
 def test_the_main_menu_leads_to_the_pages_of_the_territory(db: None) -> None:
     place = contributions.commune("Bron")
-    assert [str(room.url) for room in navigation.build_links(navigation.MAIN_MENU, place)] == [
+    assert [str(room.url) for room in navigation.build_links(navigation.list_main_menu(), place)] == [
         "/t/bron/plans/",
         "/t/bron/list/",
         "/t/bron/lessons/",
         "/t/bron/consultations/",
     ]
-    assert navigation.build_links(navigation.MAIN_MENU, None) == []
+    assert navigation.build_links(navigation.list_main_menu(), None) == []
 
 
 def test_the_menus_name_routes_that_exist() -> None:
     names = {route.name for route in iter_routes()}
     assert set(PAGE_BY_ROUTE) <= names
-    namespaces = {namespace for entry in navigation.MAIN_MENU for namespace in entry.namespaces}
+    namespaces = {namespace for entry in navigation.list_main_menu() for namespace in entry.namespaces}
     assert namespaces <= {name.partition(":")[0] for name in names}
 
 
 def test_a_navigation_item_is_current_on_the_pages_of_its_package(db: None) -> None:
     place = contributions.commune("Bron")
-    rooms = navigation.build_links(navigation.MAIN_MENU, place, "initiatives")
+    rooms = navigation.build_links(navigation.list_main_menu(), place, "initiatives")
     assert [room.is_current for room in rooms] == [False, True, False, False]
-    rooms = navigation.build_links(navigation.MAIN_MENU, place, "site")
+    rooms = navigation.build_links(navigation.list_main_menu(), place, "site")
     assert not any(room.is_current for room in rooms)
 
 

@@ -75,11 +75,13 @@ def test_a_new_site_has_a_short_menu(secretary):
 
 def test_each_tool_is_switched_on_and_off_from_one_page(secretary):
     client, before = sign_in(secretary), read_labels(list_links(secretary))
-    assert len(read_main(client.get("/t/bron/tools/")).all("button", "Ajouter")) == len(tools.TOOLS) - 1  # the plan
-    for tool in tools.TOOLS:
+    assert (
+        len(read_main(client.get("/t/bron/tools/")).all("button", "Ajouter")) == len(tools.get_tools().values()) - 1
+    )  # the plan
+    for tool in tools.get_tools().values():
         client.post("/t/bron/tools/", {"tool": tool.key, "is_on": "1"})
-    assert set(read_labels(tools.TOOLS)) <= set(read_labels(list_links(secretary)))
-    for tool in tools.TOOLS:
+    assert set(read_labels(tools.get_tools().values())) <= set(read_labels(list_links(secretary)))
+    for tool in tools.get_tools().values():
         client.post("/t/bron/tools/", {"tool": tool.key, "is_on": "1" if tool.is_default else ""})
     assert read_labels(list_links(secretary)) == before
 

@@ -69,4 +69,5 @@ def test_two_submissions_after_signing_in_open_a_directory(admin):
 def test_each_method_is_listed_by_its_name_and_leads_to_its_page(admin):
     page = admin.get(reverse("site:tools", args=["bron"]))
     assert all(name in page.text for name in ("Delphi", "Living Lab", "Connecteur Recherche", "de veille"))
-    assert [admin.get(href).status_code for _method, href in page.context["methods"]] == [200] * len(tools.METHODS)
+    statuses = [admin.get(href).status_code for _method, href in page.context["methods"]]
+    assert statuses == [200] * len(tools.list_methods())

@@ -49,7 +49,7 @@ class Update:
 def test_the_order_in_which_news_arrives_and_its_repeats_change_nothing():
     said = {"help": news.RESCUE, "transport": news.TRANSPORT, "refuses": news.STAYS, "left": news.SAFE}
     said |= {"hospital": news.CASUALTY, "warned": news.TO_CONFIRM}
-    facts = standing.Facts(kind="household", instruction="leave", largest_entry=news.SIZE)
+    facts = standing.CaseContext(kind="household", instruction="leave", largest_entry=news.SIZE)
     choices = list(itertools.product(said, (False, True)))
     wrong = []
     for sequence in itertools.chain(*(itertools.product(choices, repeat=count) for count in range(1, 5))):

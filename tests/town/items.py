@@ -61,7 +61,7 @@ def check_late_team(town: Town, crisis: Situation, name: str) -> None:
 
 def _count_alarms(crisis: Situation, path: str) -> int:
     with commits.uncounted():
-        return len(alarms.list_on_page(alarms.Audience((crisis.territory_id,), 0, "fr"), path))
+        return len(alarms.list_on_page(alarms.Screens((crisis.territory_id,), 0, "fr"), path))
 
 
 def _check_tab(town: Town, crisis: Situation, name: str, true: str) -> None:

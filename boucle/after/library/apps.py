@@ -14,6 +14,8 @@ class LibraryConfig(AppConfig):
         from boucle.after.library.articles import forms, images
         from boucle.after.library.articles import queries as articles_queries
         from boucle.after.library.models import Article
+        from boucle.after.library.plugin import PLUGIN
+        from boucle.commons.plugins.registry import register_plugin
         from boucle.foundation.lifecycle import registry
 
         registry.register_kind(
@@ -40,6 +42,7 @@ class LibraryConfig(AppConfig):
                 panels=(images.build_image_panel,),
             )
         )
+        register_plugin(PLUGIN)
         _register_upkeep()
 
 

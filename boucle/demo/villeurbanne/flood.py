@@ -54,7 +54,7 @@ def seed_crisis() -> None:
     with clock.freeze(minutes_ago(SHELTER_MINUTES_AGO)):
         refuge = Refuge.objects.filter(town=room.situation.territory).earliest("pk")
         shelter = opening.open_refuge(room=room, user=mayor, refuge=refuge)[0]
-        households = [register.HouseholdDraft(*household) for household in content["households"]]
+        households = [register.HouseholdDraft(name, size, pets=pets) for name, size, pets in content["households"]]
         register.check_in(shelter=shelter, user=mayor, drafts=households, form_key=ids.uuid7())
     _seed_alert(room, mayor, content)
     evacuation.seed_evacuation(room, mayor)

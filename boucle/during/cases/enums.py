@@ -92,7 +92,7 @@ class StatusSource(models.TextChoices):
     ROUND = "round", pgettext_lazy("status source", "new round")
 
 
-class Instruction(models.TextChoices):
+class CaseInstruction(models.TextChoices):
     """What the order in force asks of the people at an address."""
 
     LEAVE = "leave", pgettext_lazy("party", "Must evacuate")
@@ -101,5 +101,5 @@ class Instruction(models.TextChoices):
     RETURN = "return", pgettext_lazy("party", "May go home")
 
 
-MUST_BE_FOUND = (Instruction.LEAVE, Instruction.CHECK)
-LIFTED = (Instruction.CHECK, Instruction.RETURN)
+MUST_BE_FOUND = (CaseInstruction.LEAVE, CaseInstruction.CHECK)
+LIFTED = (CaseInstruction.CHECK, CaseInstruction.RETURN)

@@ -9,11 +9,11 @@ from django.utils.translation import gettext_lazy as _
 from boucle.during.cases.enums import (
     LIFTED,
     STATES,
+    CaseInstruction,
     CaseKind,
     CaseOrigin,
     CaseState,
     CaseStatus,
-    Instruction,
     StatusSource,
 )
 from boucle.foundation.core import clock
@@ -74,7 +74,7 @@ class Case(Addressed):
     site = models.ForeignKey("self", models.SET_NULL, related_name="residents", **RARE)  # whose headcount includes it
     # The order that holds it. It is named, not imported, because orders are given by the crisis room above.
     zone = models.ForeignKey("watch.Zone", models.SET_NULL, null=True, blank=True, related_name="cases")
-    instruction = models.CharField(max_length=6, choices=Instruction.choices, blank=True)
+    instruction = models.CharField(max_length=6, choices=CaseInstruction.choices, blank=True)
     is_unlocated = models.BooleanField(default=False)  # the address may be outside the zone
     # Set once a member has said that it lives outside: the keys of the orders of that time.
     outside_of = models.JSONField(null=True, blank=True)
@@ -152,7 +152,7 @@ class Case(Addressed):
 
     @property
     def is_evacuating(self) -> bool:
-        return self.instruction == Instruction.LEAVE
+        return self.instruction == CaseInstruction.LEAVE
 
     @property
     def is_lifted(self) -> bool:

@@ -14,11 +14,11 @@ from boucle.during.cases.enums import (
     LIFTED,
     MUST_BE_FOUND,
     STATES,
+    CaseInstruction,
     CaseKind,
     CaseOrigin,
     CaseState,
     CaseStatus,
-    Instruction,
     StatusSource,
 )
 from boucle.during.cases.models import Case, Listing, StatusUpdate
@@ -41,11 +41,11 @@ IS_NAMED = Q(kind__in=(CaseKind.PERSON, CaseKind.HOUSEHOLD, CaseKind.SITE))  # n
 IS_UNLISTED = Q(kind=CaseKind.VICTIM)
 IS_REGISTERED = Q(kind=CaseKind.PERSON, origin=CaseOrigin.REGISTER)
 # A door that nobody need visit, and of which there is no news. Its row stays, for marks sent late.
-IS_RELEASED = IS_ADDRESS & Q(instruction=Instruction.RETURN, is_displaced=False, status__in=UNMARKED)
+IS_RELEASED = IS_ADDRESS & Q(instruction=CaseInstruction.RETURN, is_displaced=False, status__in=UNMARKED)
 # They had all left when a round asked for news again, or when their shelter was evacuated in its turn.
 HAS_LEFT = Q(status=CaseStatus.TO_WARN, evacuated__gt=0, evacuated__gte=F("headcount"))
 IS_NOT_OUT = Q(status__in=(*engine.GRAVE, CaseStatus.TO_WARN, CaseStatus.WARNED)) & ~HAS_LEFT
-IS_STILL_SOUGHT = Q(IS_NOT_OUT, instruction=Instruction.CHECK)  # some of them, at least
+IS_STILL_SOUGHT = Q(IS_NOT_OUT, instruction=CaseInstruction.CHECK)  # some of them, at least
 IS_AWAY = IS_NAMED & Q(instruction__in=LIFTED, is_displaced=False) & (~IS_STILL_SOUGHT | Q(evacuated__gt=0))
 # An evacuee's own "I am safe" does not say where they are.
 IS_HOME = Q(current=CaseStatus.WELL) & ~Q(source__in=engine.SELF_DECLARED, evacuated__gt=0)
@@ -207,7 +207,7 @@ def select_unplaced(situation: Situation) -> QuerySet[Case]:
 
 def select_unchecked_doors(situation: Situation) -> QuerySet[Case]:
     """Select the doors that no team had cleared when their order was lifted, unless they hold an emergency."""
-    is_unchecked = Q(instruction=Instruction.CHECK, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
+    is_unchecked = Q(instruction=CaseInstruction.CHECK, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
     return select_cases(situation).filter(IS_ADDRESS, is_unchecked)
 
 
@@ -232,7 +232,7 @@ def is_open(status: str, instruction: str) -> bool:
 
 def is_released(status: str, instruction: str, is_displaced: bool) -> bool:
     """As `IS_RELEASED`, for a door."""
-    return instruction == Instruction.RETURN and status in UNMARKED and not is_displaced
+    return instruction == CaseInstruction.RETURN and status in UNMARKED and not is_displaced
 
 
 def select_registered(situation: Situation) -> QuerySet[Case]:

@@ -14,11 +14,11 @@ from boucle.during.cases.engine import doubts, overlaps
 from boucle.during.cases.enums import (
     STATES,
     UNSETTLED,
+    CaseInstruction,
     CaseKind,
     CaseOrigin,
     CaseState,
     CaseStatus,
-    Instruction,
     StatusSource,
 )
 from boucle.during.cases.models import GROUPED, Case, Listing, StatusUpdate
@@ -216,7 +216,7 @@ def _group_people(rows: QuerySet[Case], is_evacuated: Q, *keys: str) -> QuerySet
         not_home=Count("pk", filter=IS_NOT_HOME & ~IS_UNSURE),
         similar=Count("similar_to"),
         residents=Count("site"),
-        unlocated=Count("pk", filter=Q(is_unlocated=True, instruction=Instruction.LEAVE)),
+        unlocated=Count("pk", filter=Q(is_unlocated=True, instruction=CaseInstruction.LEAVE)),
         gone=Sum("evacuated", filter=is_evacuated, default=0),
         oldest_at=Min("status_at", filter=~IS_EXPIRED),
     )

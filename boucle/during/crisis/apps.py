@@ -76,7 +76,6 @@ def _connect_subjects() -> None:
     from boucle.during.cases.models import Case
     from boucle.during.crisis import events
     from boucle.during.crisis.alerts.actions import outdated, publication
-    from boucle.during.crisis.alerts.subscribers.actions import dispatch
     from boucle.during.crisis.orders.actions import address_base, approval, occupants, roll
     from boucle.during.crisis.people.actions import calls, stays
     from boucle.during.crisis.signals.actions import verification
@@ -94,7 +93,6 @@ def _connect_subjects() -> None:
     events.order_ended.connect(occupants.confine_shelters)
     events.order_ended.connect(publication.cancel_alerts_of_order)
     events.alert_approved.connect(approval.apply_proposal)
-    events.alert_text_changed.connect(dispatch.rewrite_unsent)
     events.alert_calls_added.connect(calls.add_alert_calls)
     events.alert_calls_dropped.connect(calls.drop_alert_calls)
 
@@ -145,7 +143,7 @@ def _register_people() -> None:
     subscribed.connect(newcomers.add_subscribers)
     entries_changed.connect(newcomers.follow_sites, sender=Site)
     post_save.connect(newcomers.update_registered, sender=RegisteredPerson)
-    register_periodic(PeriodicTask("earlier evacuations", MINUTE_SECONDS, roll.list_earlier_evacuations))
+    register_periodic(PeriodicTask("earlier evacuations", MINUTE_SECONDS, roll.add_earlier_evacuations))
 
 
 def _connect_cases() -> None:

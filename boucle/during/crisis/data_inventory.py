@@ -85,7 +85,12 @@ declare(
 )
 declare(
     PEOPLE,
-    Table("watch.Household", "name name_key phone address address_parts lat lon needs", "needs", f"shelter__{ROOM}"),
+    Table(
+        "watch.Household",
+        "name name_key phone address address_parts lat lon needs pets",
+        "needs pets",
+        f"shelter__{ROOM}",
+    ),
     Table("watch.Team", text="name", territory="situation__territory"),
     Role(
         "sheltered",

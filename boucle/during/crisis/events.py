@@ -24,7 +24,6 @@ zone_ended = Signal()  # zone: no other zone holds any of it
 order_ended = Signal()  # zone, user
 
 alert_approved = Signal()  # alert, user, role; proposal: what it does to an order, if anything
-alert_text_changed = Signal()  # alert: a shelter that it names has closed or reopened
 
 alert_calls_added = Signal()  # situation, subscriber_ids, is_return
 alert_calls_dropped = Signal()  # situation, subscriber_ids

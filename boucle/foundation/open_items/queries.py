@@ -15,7 +15,7 @@ from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.id_queries import IdQuery, match_ids, pack_ids
 from boucle.foundation.open_items import engine, events, registry
 from boucle.foundation.open_items.models import NEVER, Change, Item, Opening
-from boucle.foundation.open_items.registry import Facts, Kind, Watch
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch
 
 Records = Mapping[str, Collection[int]]  # ids, by kind
 NOT_COMPARED = ("id", "remind_at", "examined_at")
@@ -106,12 +106,12 @@ def compare(records: Records) -> Difference:
     return Difference(outdated, list(missing.values()))
 
 
-def _list_open_ids(kind: Kind) -> set[int]:
+def _list_open_ids(kind: ItemKind) -> set[int]:
     return set(kind.records.model._base_manager.filter(kind.is_open).order_by().values_list("pk", flat=True))
 
 
 @cache
-def _prepare_lookup(kind: Kind, watch: Watch, vendor: str) -> IdQuery:
+def _prepare_lookup(kind: ItemKind, watch: Watch, vendor: str) -> IdQuery:
     records = kind.records.model._base_manager.order_by()
     found = records.filter(match_ids(watch.lookup))
     if watch.siblings:
@@ -120,7 +120,7 @@ def _prepare_lookup(kind: Kind, watch: Watch, vendor: str) -> IdQuery:
 
 
 @cache
-def _prepare_columns(kind: Kind, vendor: str) -> IdQuery:
+def _prepare_columns(kind: ItemKind, vendor: str) -> IdQuery:
     # As a plain filter, `is_open` could make the database prefer an index that holds the whole crisis.
     records = kind.records.model._base_manager.alias(is_item=Case(When(kind.is_open, then=1), default=0))
     return IdQuery(records.filter(match_ids("pk"), is_item=1).order_by().values_list("pk", *kind.columns.values()))

@@ -70,7 +70,7 @@ class Watch:
 
 
 @dataclass(frozen=True, kw_only=True, eq=False)
-class Kind:
+class ItemKind:
     """None of its queries may depend on the time: their SQL is compiled once."""
 
     name: str
@@ -84,7 +84,7 @@ class Kind:
     is_routine: bool = False  # work of ordinary times, which a crisis's own pages leave out
 
 
-PROVIDERS: list[Callable[[], list[Kind]]] = []
+PROVIDERS: list[Callable[[], list[ItemKind]]] = []
 
 
 def name_columns(fields: str, **others: Any) -> dict[str, Any]:
@@ -92,15 +92,15 @@ def name_columns(fields: str, **others: Any) -> dict[str, Any]:
 
 
 @cache
-def get_kinds() -> dict[str, Kind]:
+def get_kinds() -> dict[str, ItemKind]:
     """Their queries are slow to build, so commands that need none do not."""
     return {kind.name: kind for provider in PROVIDERS for kind in provider()}
 
 
 @cache
-def get_watchers() -> dict[str, list[tuple[Kind, Watch]]]:
+def get_watchers() -> dict[str, list[tuple[ItemKind, Watch]]]:
     """Return the kinds that each change concerns, by `Watch.name`."""
-    watchers: dict[str, list[tuple[Kind, Watch]]] = {}
+    watchers: dict[str, list[tuple[ItemKind, Watch]]] = {}
     for kind in get_kinds().values():
         for watch in kind.watches:
             watchers.setdefault(watch.name, []).append((kind, watch))

@@ -262,6 +262,11 @@ def update_task(*, task: Task, draft: TaskDraft) -> Task:
     return locked
 
 
+def set_detail(*, task: Task, detail: str) -> None:
+    """Change an open task's description, and nothing else."""
+    Task.objects.open().filter(pk=task.pk).update(detail=detail)
+
+
 @transaction.atomic
 def assign_to_contact(*, tasks: Sequence[Task], contact: Contact) -> None:
     """Let a contact without an account respond to these tasks by private link; idempotent."""

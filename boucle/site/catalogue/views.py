@@ -24,6 +24,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.clickjacking import xframe_options_exempt
 from django.views.decorators.http import require_safe
 
+from boucle.commons.opendata.datasets.engine import Selection
+from boucle.commons.opendata.datasets.shared import build_url
 from boucle.commons.search.lists import parser
 from boucle.during.crisis.sources import coverage
 from boucle.during.initiatives.views import listing
@@ -34,10 +36,8 @@ from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
-from boucle.site.catalogue.engine import Selection
 from boucle.site.catalogue.exports import files, inclusion
 from boucle.site.catalogue.queries import datasets
-from boucle.site.catalogue.queries.shared import build_url
 
 TERRITORIES_PER_PAGE = 10
 SYNTAXES = {  # extension → rdflib's name, media type

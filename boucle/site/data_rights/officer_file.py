@@ -11,11 +11,11 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.after.library.engine.booklet import Booklet, Chapter
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.views import second_factor
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.languages import get_language_code
+from boucle.foundation.documents.blocks import Document, Markdown, Part, Prose
 from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.personal_data import registry
 from boucle.foundation.server.backups import age, retention
@@ -27,27 +27,29 @@ from boucle.site.views import legal
 WRAPPED_LINE = re.compile(r"(?<=[^\n|])\n *(?=[^\s|#-])(?!\d+\. )")
 
 
-def build_booklet(place: Territory) -> Booklet:
+def build_document(place: Territory) -> Document:
     language = "en" if get_language_code() == "en" else "fr"
     context = _build_context(place)
 
-    def write(title: str, name: str) -> Chapter:
-        text = render_to_string(f"site/officer/{name}.{language}.md", context)
-        return Chapter(title, WRAPPED_LINE.sub(" ", text), is_handout=True)
+    def write(name: str) -> str:
+        return WRAPPED_LINE.sub(" ", render_to_string(f"site/officer/{name}.{language}.md", context))
 
-    record = render_to_string("site/officer/record.md", context)
-    return Booklet(
-        title=_("Data protection officer’s file"),
-        subtitle=f"{place.name}, {formatting.format_date(clock.today())}",
+    texts = {
+        _("Record of processing activities"): render_to_string("site/officer/record.md", context),
+        _("Impact assessment (draft)"): write("assessment"),
+        _("Agreement between a group and its communes (model)"): write("agreement"),
+        _("After a data breach"): write("breach"),
+    }
+    title = _("Data protection officer’s file")
+    return Document(
+        title,
+        [Part(heading, blocks=[Prose(Markdown(text))], begins_page=True) for heading, text in texts.items()],
+        layout="booklet",
+        state=_("Drafts that no lawyer has read"),
+        lede=f"{place.name}, {formatting.format_date(clock.today())}",
+        header=title,
         address=settings.ORIGIN + reverse("site:processing_record", args=[place.slug]),
-        licence=_("Drafts that no lawyer has read"),
         language=language,
-        chapters=[
-            Chapter(_("Record of processing activities"), record, is_handout=True),
-            write(_("Impact assessment (draft)"), "assessment"),
-            write(_("Agreement between a group and its communes (model)"), "agreement"),
-            write(_("After a data breach"), "breach"),
-        ],
     )
 
 

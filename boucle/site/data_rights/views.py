@@ -9,10 +9,10 @@ from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
 from django.utils.translation import gettext as _
 
-from boucle.after.library.publications import documents
 from boucle.before.town.views import get_town
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, downloads, form_pages, languages
+from boucle.foundation.documents.responses import send_document
 from boucle.foundation.personal_data import elsewhere, exports, printout, queries, registry
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.personal_data.enums import Operation
@@ -73,8 +73,8 @@ def processing_record(request: MemberRequest, slug: str) -> HttpResponse:
 @member_view("GET")
 def download_file(request: MemberRequest, slug: str, name: str) -> HttpResponse:
     """Download the data protection officer's file: record, impact assessment, agreement and steps after a breach."""
-    content = officer_file.build_booklet(get_town(request, slug))
-    return documents.build_document_response(content, name, f"data-protection-{slug}")
+    document = officer_file.build_document(get_town(request, slug))
+    return send_document(document, f"data-protection-{slug}", name, is_attachment=True)
 
 
 def _give_copy(

@@ -88,13 +88,13 @@ def release_scope(*, scope: Scope, by: User, **kwargs: Any) -> None:
 def _hand_over(user: User, places: queries.Places, by: User, successor: User) -> None:
     for task in queries.TASKS.select(user, places):
         tasks_actions.assign_task(task=task, by=by, to=successor)
-    for each in (*queries.OWNED, *queries.FOLLOWED):
+    for each in (*queries.list_owned(), *queries.FOLLOWED):
         each.select(user, places).update(**{each.column: successor})
     for each in queries.PAST_WORK:
         each.select(user, places).update(**{each.column: None})
     for each, until in queries.CLAIMS:
         each.select(user, places).update(**{each.column: None, until: None})
-    for each in (*queries.TEAMS, queries.CALL_OUTS):
+    for each in (*queries.list_teams(), queries.CALL_OUTS):
         each.select(user, places).delete()
     queries.SEATS.select(user, places).update(until=clock.now())
 

@@ -1,6 +1,5 @@
 """What a person holds in a set of territories."""
 
-from dataclasses import dataclass
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -10,6 +9,7 @@ from boucle.after.recovery.models import VictimFile
 from boucle.before.plans.models import Recipient, Section
 from boucle.before.town.models import Role
 from boucle.commons.opendata.models import ApiKey
+from boucle.commons.plugins.registry import Holding, list_plugins
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Reader, Room, Seat, Shelter, Signal, Team
 from boucle.during.mutual_aid.models import Callee, Need
@@ -19,36 +19,13 @@ from boucle.foundation.core.identity import Identity, score_match
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
-from boucle.together.consultations.models import Coder, Consultation
-from boucle.together.workshops.models import Workshop
 
 Places = QuerySet[Territory]
 PERSONAL_KINDS = ("actor", "testimony", "offer")  # their author wrote them as a person, and keeps them
 
 
-@dataclass(frozen=True)
-class Holding:
-    """A column that names a user. `territory` and `title` are lookup paths."""
-
-    rows: QuerySet[Any]
-    column: str
-    territory: str = "contribution__territory"
-    label: Any = ""  # lazy translation
-    title: str = "contribution__title"
-
-    def select_in(self, places: Places) -> QuerySet[Any]:
-        return self.rows.filter(**{f"{self.territory}__in": places})
-
-    def select(self, user: User, places: Places) -> QuerySet[Any]:
-        return self.select_in(places).filter(**{self.column: user})
-
-
 TASKS = Holding(Task.objects.open(), "owner", "territory", _("Tasks"), "title")
-OWNED = (
-    Holding(Section.objects.all(), "keeper", label=_("Plan sections")),
-    Holding(Workshop.objects.all(), "facilitator", label=_("Workshops")),
-    Holding(Consultation.objects.all(), "facilitator", label=_("Consultations")),
-)
+SECTIONS = Holding(Section.objects.all(), "keeper", label=_("Plan sections"))
 FOLLOWED = (
     Holding(
         VictimFile.objects.all(), "owner", "recovery__territory", _("Follow-up of victims"), "recovery__situation__name"
@@ -56,22 +33,6 @@ FOLLOWED = (
     Holding(Signal.objects.filter(ended_at=None), "holder", "room__situation__territory", _("Signals"), "title"),
     Holding(Need.objects.all(), "owner", label=_("Requests for help"), title="contribution__reference"),
     Holding(Callee.objects.all(), "owner", "campaign__territory", _("Welfare calls"), "campaign__territory__name"),
-)
-TEAMS = (
-    Holding(
-        Workshop.cofacilitators.through.objects.all(),
-        "user",
-        "workshop__contribution__territory",
-        _("Workshop teams"),
-        "workshop__contribution__title",
-    ),
-    Holding(
-        Coder.objects.all(),
-        "user",
-        "consultation__contribution__territory",
-        _("Consultation teams"),
-        "consultation__contribution__title",
-    ),
 )
 SEATS = Holding(Seat.objects.filter(until=None), "user", "room__situation__territory", _("Crisis roles"), "role")
 CALL_OUTS = Holding(Recipient.objects.filter(activation__ended_at=None), "user", "activation__situation__territory")
@@ -89,10 +50,18 @@ CLAIMS = (
 )
 
 
+def list_owned() -> list[Holding]:
+    return [SECTIONS, *(each for plugin in list_plugins() for each in plugin.owned)]
+
+
+def list_teams() -> list[Holding]:
+    return [each for plugin in list_plugins() for each in plugin.teams]
+
+
 def select_outsiders(places: Places) -> QuerySet[User]:
     """Select the people who hold work in these places without being members of them, or of a place above."""
     holds = Q()
-    for each in (TASKS, *OWNED, *TEAMS):
+    for each in (TASKS, *list_owned(), *list_teams()):
         holds |= Q(pk__in=each.select_in(places).values(each.column))
     members = Scope.objects.filter(territory__inward__inside__in=places)
     return User.objects.filter(holds, is_active=True).exclude(pk__in=members.values("user"))
@@ -111,7 +80,8 @@ def select_workplaces(user: User) -> Places:
 def select_successors(user: User, by: User, places: Places) -> QuerySet[User]:
     """Select the coordinator `by`, and their members who operate everywhere that the user has work."""
     members = User.objects.filter(is_active=True, scopes__territory__in=places).exclude(pk=user.pk)
-    held = (each.select(user, places).values_list(each.territory, flat=True) for each in (TASKS, *OWNED, *FOLLOWED))
+    holdings = (TASKS, *list_owned(), *FOLLOWED)
+    held = (each.select(user, places).values_list(each.territory, flat=True) for each in holdings)
     for place in {place for found in held for place in found}:
         scopes = Scope.objects.filter(accounts_queries.match_covering(place, None), can_operate=True)
         members = members.filter(pk__in=scopes.values("user"))

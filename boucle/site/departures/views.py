@@ -9,6 +9,7 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from boucle.commons.plugins.registry import Holding
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -49,7 +50,7 @@ def end_access(request: MemberRequest, number: int) -> HttpResponse:
     user = get_object_or_404(User, pk=number)
     rules.check_end_access(by, user)
     places = accounts_queries.list_coordinated_territories(by)
-    work = _summarize((*queries.OWNED, queries.TASKS, *queries.FOLLOWED), user, places)
+    work = _summarize((*queries.list_owned(), queries.TASKS, *queries.FOLLOWED), user, places)
     if role_tasks := [task.title for task in queries.select_role_tasks(user, places)]:
         work.append((_("Tasks of their roles"), role_tasks))
     above = user.scopes.exclude(territory__in=places).filter(territory__inward__inside__in=places).distinct()
@@ -74,7 +75,7 @@ def end_access(request: MemberRequest, number: int) -> HttpResponse:
     )
 
 
-def _summarize(holdings: Iterable[queries.Holding], user: User, places: queries.Places) -> Summary:
+def _summarize(holdings: Iterable[Holding], user: User, places: queries.Places) -> Summary:
     found = [(each.label, list(each.select(user, places).values_list(each.title, flat=True))) for each in holdings]
     return [(label, names) for label, names in found if names]
 
@@ -83,7 +84,7 @@ def _list_revoked(user: User, by: User, places: queries.Places) -> Summary:
     found: Summary = [
         (_("Rights"), list(accounts_queries.list_scopes(user).filter(territory__in=places))),
         (_("Site administration"), [user.email] if user.is_staff and by.is_staff else []),
-        *_summarize((queries.SEATS, *queries.TEAMS), user, places),
+        *_summarize((queries.SEATS, *queries.list_teams()), user, places),
         (_("Pending invitations"), [each.email for each in queries.select_invitations(user, places)]),
         (_("API keys"), list(queries.select_keys(user, by, places))),
         (_("Situation reports"), list(queries.select_report_readers(user, places))),

@@ -9,11 +9,10 @@ from django.utils.translation import gettext_lazy as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
+from boucle.commons.plugins.registry import list_plugins
 from boucle.during.mutual_aid.models import Circle
 from boucle.foundation.core import form_pages, ids
 from boucle.foundation.core.fields import LineField
-from boucle.together.consultations.ballots import codes
-from boucle.together.workshops.people.actions import find_workshop_by_code
 
 UNKNOWN_CODE = _("This code opens nothing. Check it on the letter, the poster or the screen.")
 
@@ -29,10 +28,9 @@ class CodeForm(forms.Form):
     def clean_code(self) -> str:
         """Return the URL that the code opens."""
         code = ids.normalize_code("".join(filter(str.isalnum, self.cleaned_data["code"])))
-        if codes.normalize_code(code):
-            return reverse("consultations:take_part", args=[codes.format_code(code)])
-        if workshop := find_workshop_by_code(code):
-            return reverse("workshops:take_part", args=[workshop.code])
+        for plugin in list_plugins():
+            if url := plugin.find_code_url(code):
+                return url
         if code and Circle.objects.filter(code=code).exists():
             return reverse("mutual_aid:circle", args=[code])
         raise forms.ValidationError(UNKNOWN_CODE)

@@ -3,45 +3,30 @@
 Routes are referenced by name, so that this module imports no views.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from typing import Any
+from collections.abc import Iterable, Sequence
 
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
-from boucle.after.library.enums import NotebookPreset
+from boucle.commons.plugins.registry import Entry, Link, list_plugins
 from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.server.queries import mail_server
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from boucle.site.registry.accessibility import MENTION
 
-
-@dataclass(frozen=True)
-class Entry:
-    label: Any  # lazy translation
-    route: str
-    namespaces: tuple[str, ...] = ()  # the entry is current on their routes
-    in_territory: bool = True  # its route takes the territory's slug
-    needs_email: bool = False
-
-
-MAIN_MENU = (
+OWN_MENU = (
     Entry(_("Prepare"), "plans:list", ("plans", "town", "dominos")),
     Entry(_("Help one another"), "initiatives:list", ("initiatives", "mutual_aid", "crisis", "recovery")),
     Entry(_("Learn"), "lessons:list", ("lessons", "library")),
-    Entry(_("Take part"), "consultations:list", ("consultations", "directory", "workshops")),
 )
-NOTEBOOK_LABELS: dict[str, Any] = {NotebookPreset.KIT: _("Emergency kit"), NotebookPreset.PARENTS: _("Parents")}
 OPEN_DATA_LINKS = (
     Entry(_("Datasets and map layers"), "catalogue:page"),
     Entry(_("Follow with Atom"), "opendata:feed"),
     Entry(_("Developer API"), "opendata:api", in_territory=False),
 )
 ABOUT_LINKS = (
-    Entry(_("Who does what"), "directory:list"),
     Entry(_("Legal notice"), "site:about", in_territory=False),
     Entry(_("Personal data"), "site:rights", in_territory=False),
     Entry(_("How listings are reviewed"), "site:charter", in_territory=False),
@@ -54,11 +39,20 @@ READING_LINKS = (
     Entry(_("Search everywhere"), "search:global"),
     Entry(_("User guide"), "site:guides", in_territory=False),
 )
-FOOTER_COLUMNS: dict[str, Sequence[Entry]] = {
-    "open_data": OPEN_DATA_LINKS,
-    "here": ABOUT_LINKS,
-    "read": READING_LINKS,
-}
+
+
+def list_main_menu() -> list[Entry]:
+    return [*OWN_MENU, *(entry for plugin in list_plugins() for entry in plugin.main_menu)]
+
+
+def list_footer(column: str) -> Sequence[Entry]:
+    added = [entry for plugin in list_plugins() for entry in plugin.footer]
+    columns: dict[str, Sequence[Entry]] = {
+        "open_data": OPEN_DATA_LINKS,
+        "here": [*added, *ABOUT_LINKS],
+        "read": READING_LINKS,
+    }
+    return columns[column]
 
 
 def find_home_territory(territory: Territory | None) -> Territory | None:
@@ -71,14 +65,13 @@ def build_home_url(territory: Territory | None) -> str:
 
 
 def build_main_menu(
-    territory: Territory, namespace: str, path: str, *, has_plan: bool, notebooks: Mapping[str, str]
+    territory: Territory, namespace: str, path: str, *, has_plan: bool, links: Sequence[Link]
 ) -> list[NavLink]:
-    """Build the residents' menu. `notebooks` has the slugs of the public kit and parents' space, by preset."""
-    entries = [entry for entry in MAIN_MENU if has_plan or entry.route != "plans:list"]
-    urls = {preset: reverse("library:notebook", args=[slug]) for preset, slug in notebooks.items()}
-    extra = [NavLink(NOTEBOOK_LABELS[preset], urls[preset], path.startswith(urls[preset])) for preset in sorted(urls)]
-    is_in_notebook = any(link.is_current for link in extra)
-    return [*build_links(entries, territory, "" if is_in_notebook else namespace), *extra]
+    """Build the residents' menu. `links` are those that the plugins add for this territory, such as its kit."""
+    entries = [entry for entry in list_main_menu() if has_plan or entry.route != "plans:list"]
+    extra = [NavLink(link.label, link.url, path.startswith(link.url)) for link in links]
+    is_under_link = any(link.is_current for link in extra)
+    return [*build_links(entries, territory, "" if is_under_link else namespace), *extra]
 
 
 def build_links(entries: Iterable[Entry], territory: Territory | None, namespace: str = "") -> list[NavLink]:

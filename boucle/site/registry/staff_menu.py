@@ -1,7 +1,7 @@
 """The staff menu. A member sees what their scopes allow, without the tools that their territory does not use."""
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache, lru_cache
 from typing import Any
 
@@ -14,6 +14,7 @@ from django.utils.translation import pgettext_lazy
 from boucle.before.town.checks.queries import select_pending_holders
 from boucle.before.town.models import Holder
 from boucle.commons.moderation.queries import queue
+from boucle.commons.plugins.registry import MenuGroup, Tool
 from boucle.during.crisis.workspace.menu import KEEP_MAIN_MENU
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts import queries as accounts_queries
@@ -32,12 +33,6 @@ from boucle.site.registry import navigation, tools
 
 Scopes = Sequence[Scope]
 MODERATION_PAGES = "boucle.commons.moderation.urls.queue_patterns"
-PARTICIPATION_PAGES = (
-    "boucle.together.consultations.urls.facilitator_patterns "
-    "boucle.together.consultations.urls.budget_patterns "
-    "boucle.together.consultations.urls.survey_patterns "
-    "boucle.together.workshops.urls.facilitator_patterns"
-)
 
 
 def _can_decide(scopes: Scopes) -> bool:
@@ -103,7 +98,7 @@ class StaffMenuItem:
     in_group: bool = False  # it takes the slug of the member's group instead
     is_public: bool = False  # True for a public page, which exists only if the site serves the territory
     pages: str = ""  # dotted paths of lists of URL patterns; the item is highlighted on those pages
-    tool: tools.Tool | None = None  # None: the item is always there
+    tool: Tool | None = None  # None: the item is always there
     query: str = ""
 
 
@@ -111,7 +106,7 @@ def _build_coordinator_item(label: Any, route: str, pages: str = "", **options: 
     return StaffMenuItem(label, route, _is_coordinator, in_territory=True, pages=pages, **options)
 
 
-def _build_tool_item(tool: tools.Tool, pages: str = "", **options: Any) -> StaffMenuItem:
+def _build_tool_item(tool: Tool, pages: str = "", **options: Any) -> StaffMenuItem:
     return _build_coordinator_item(tool.label, tool.route, pages, tool=tool, **options)
 
 
@@ -122,9 +117,10 @@ class StaffMenuGroup:
     items: Sequence[StaffMenuItem]
     short_label: Any = ""  # for the tab bar of a phone
     is_footer: bool = False
+    key: MenuGroup | None = None  # by which plugins add their tools
 
 
-STAFF_MENU = (
+OWN_GROUPS = (
     StaffMenuGroup(
         _("Home"),
         "house",
@@ -155,10 +151,9 @@ STAFF_MENU = (
             _build_tool_item(tools.PLAN, "boucle.before.plans.urls.work_patterns"),
             StaffMenuItem(_("Emergency plan"), "plans:list", _is_observer, in_territory=True, is_public=True),
             _build_tool_item(tools.DOMINOS, "boucle.before.dominos.urls.urlpatterns", is_public=True),
-            _build_tool_item(tools.KIT),
-            _build_tool_item(tools.ACTORS),
         ),
         short_label=pgettext_lazy("tab bar", "Plan"),
+        key=MenuGroup.PLAN,
     ),
     StaffMenuGroup(
         _("Crises and exercises"),
@@ -177,11 +172,8 @@ STAFF_MENU = (
     StaffMenuGroup(
         _("Lessons"),
         "lightbulb",
-        (
-            _build_coordinator_item(_("Lessons"), "lessons:dashboard", "boucle.after.lessons.urls.staff_patterns"),
-            _build_tool_item(tools.SESSIONS, "boucle.after.library.urls.session_patterns"),
-            _build_tool_item(tools.NOTEBOOKS),
-        ),
+        (_build_coordinator_item(_("Lessons"), "lessons:dashboard", "boucle.after.lessons.urls.staff_patterns"),),
+        key=MenuGroup.LESSONS,
     ),
     StaffMenuGroup(
         _("Mutual aid"),
@@ -199,11 +191,7 @@ STAFF_MENU = (
             _build_coordinator_item(_("Import listings"), "opendata:import", tool=tools.DIRECTORY),
         ),
     ),
-    StaffMenuGroup(
-        _("Participation"),
-        "messages-square",
-        (_build_tool_item(tools.PARTICIPATION, PARTICIPATION_PAGES),),
-    ),
+    StaffMenuGroup(_("Participation"), "messages-square", (), key=MenuGroup.PARTICIPATION),
     StaffMenuGroup(_("Other tools"), "plus", (_build_coordinator_item(_("Other tools"), "site:tools"),)),
     StaffMenuGroup(
         _("Settings"),
@@ -237,6 +225,17 @@ STAFF_MENU = (
 )
 
 
+@cache
+def list_groups() -> list[StaffMenuGroup]:
+    """Return the site's own menu, with the plugins' tools at the end of their groups."""
+    added = [tool for tool in tools.get_tools().values() if tool.group]
+    groups = []
+    for group in OWN_GROUPS:
+        items = [_build_tool_item(tool, " ".join(tool.pages)) for tool in added if tool.group == group.key]
+        groups.append(replace(group, items=[*group.items, *items]))
+    return groups
+
+
 def build_staff_menu(request: HttpRequest) -> list[NavLink]:
     """Return the menu groups that the user's scopes allow.
 
@@ -245,7 +244,7 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
     scopes = list(accounts_queries.list_scopes(request.user))
     place = scopes[0].territory if _is_observer(scopes) else _pick_coordinated_territory(request, scopes)
     home = navigation.find_home_territory(place)
-    items = [item for group in STAFF_MENU for item in group.items if item.is_allowed(scopes)]
+    items = [item for group in list_groups() for item in group.items if item.is_allowed(scopes)]
     items = [item for item in items if getattr(request.user, "is_staff", False) or not item.is_for_administrators]
     places = {item: home if item.is_public else place for item in items}
     places |= {item: _find_group(scopes) for item in items if item.in_group}
@@ -261,7 +260,7 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
         for item, url in urls.items()
         if item.tool not in unused
     }
-    groups = [(group, [links[item] for item in group.items if item in links]) for group in STAFF_MENU]
+    groups = [(group, [links[item] for item in group.items if item in links]) for group in list_groups()]
     return [_build_group_link(group, found) for group, found in groups if found]
 
 
@@ -278,7 +277,7 @@ def _build_group_link(group: StaffMenuGroup, links: list[NavLink]) -> NavLink:
     )
 
 
-def _find_switched_off(items: Iterable[StaffMenuItem], territories: list[Territory]) -> set[tools.Tool]:
+def _find_switched_off(items: Iterable[StaffMenuItem], territories: list[Territory]) -> set[Tool]:
     return {item.tool for item in items if item.tool and not any(map(item.tool.is_on, territories))}
 
 

@@ -4,10 +4,11 @@ from collections.abc import Collection
 
 from django.db import transaction
 
+from boucle.commons.plugins.registry import Tool
 from boucle.foundation.server.actions.settings import save_settings
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
-from boucle.site.registry.tools import Tool
+from boucle.site.registry.tools import get_tools
 from boucle.site.setup import purposes
 
 
@@ -18,7 +19,7 @@ def save_purposes(*, territory: Territory | None, before: Collection[str], chose
     if territory is None:
         return
     for key in {*before} ^ {*chosen}:
-        for tool in purposes.PURPOSES[key].tools:
+        for tool in (get_tools()[each] for each in purposes.PURPOSES[key].tool_keys):
             switch_tool(territory=territory, tool=tool, is_on=key in chosen)
 
 

@@ -4,24 +4,20 @@ from typing import Any, NamedTuple
 
 from django.utils.translation import gettext_lazy as _
 
-from boucle.site.registry import tools
-
 SETTING = "purposes"  # keys, separated by spaces
 PLAN, DIRECTORY, PARTICIPATION, RESEARCH = "plan", "directory", "participation", "research"
 
 
 class Purpose(NamedTuple):
     label: Any  # lazy translation
-    tools: tuple[tools.Tool, ...]
+    tool_keys: tuple[str, ...]
 
 
 PURPOSES = {
-    PLAN: Purpose(_("An emergency plan, its exercises and its crises"), (tools.PLAN,)),
-    DIRECTORY: Purpose(_("A help directory and mutual aid, as in a lockdown"), (tools.DIRECTORY, tools.MUTUAL_AID)),
-    PARTICIPATION: Purpose(
-        _("Participation: Delphi surveys, workshops, field surveys"), (tools.PARTICIPATION, tools.KIT)
-    ),
-    RESEARCH: Purpose(_("Research sessions and watch notebooks"), (tools.SESSIONS, tools.NOTEBOOKS)),
+    PLAN: Purpose(_("An emergency plan, its exercises and its crises"), ("plan",)),
+    DIRECTORY: Purpose(_("A help directory and mutual aid, as in a lockdown"), ("directory", "mutual_aid")),
+    PARTICIPATION: Purpose(_("Participation: Delphi surveys, workshops, field surveys"), ("participation", "kit")),
+    RESEARCH: Purpose(_("Research sessions and watch notebooks"), ("sessions", "notebooks")),
 }
 
 

@@ -6,10 +6,9 @@ from django.conf import settings
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.after.library.enums import ArticleType
-from boucle.after.library.models import Article, Draft
 from boucle.before.plans.models import Interview, Plan
 from boucle.before.town.models import Finding
+from boucle.commons.plugins.registry import FirstStep, list_plugins
 from boucle.during.crisis.models import Source
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
@@ -24,7 +23,6 @@ from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.models import Territory
 from boucle.site.setup import purposes
 from boucle.site.setup.datasets import queries as datasets_queries
-from boucle.together.consultations.models import Survey
 
 EMAIL_TESTED = "email_tested"  # stored once the mail server accepts a test
 POSTPONED = "postponed:"  # prefix of a stored step key
@@ -80,10 +78,7 @@ def build_checklist(user: User) -> Checklist:
             "exercises": Situation.objects.filter(nature=Nature.EXERCISE),
             "crises": Situation.objects.public(),
             "listings": compile_test(Contribution.objects.filter(kind="initiative")),
-            "projects": Contribution.objects.filter(kind__in=("workshop", "consultation")),
-            "surveys": Survey.objects.all(),
-            "drafts": Draft.objects.all(),
-            "sessions": Article.objects.filter(type=ArticleType.SESSION),
+            **{f"{step.key}.{at}": rows for step in _list_first_steps() for at, rows in enumerate(step.records)},
         }
     )
     steps = _list_site_steps(stored, counts)
@@ -173,21 +168,17 @@ def _list_method_steps(territory: Territory, counts: dict[str, int]) -> list[Ste
             reverse("opendata:import", args=slug),
             bool(counts["listings"]),
         ),
-        Step(
-            "participation",
-            _("First Delphi survey or workshop"),
-            _("Choose a method: its steps are ready."),
-            reverse("site:participation_new", args=slug),
-            bool(counts["projects"] or counts["surveys"]),
-        ),
-        Step(
-            "research",
-            _("First research session"),
-            _("Prepare one, or import the report of a past one."),
-            reverse("library:sessions", args=slug),
-            bool(counts["drafts"] or counts["sessions"]),
-        ),
+        *(_build_first_step(step, territory, counts) for step in _list_first_steps()),
     ]
+
+
+def _list_first_steps() -> list[FirstStep]:
+    return [step for plugin in list_plugins() for step in plugin.first_steps]
+
+
+def _build_first_step(step: FirstStep, territory: Territory, counts: dict[str, int]) -> Step:
+    is_done = any(counts[f"{step.key}.{at}"] for at in range(len(step.records)))
+    return Step(step.key, str(step.title), str(step.summary), reverse(step.route, args=[territory.slug]), is_done)
 
 
 def _build_plan_step(territory: Territory, counts: dict[str, int]) -> Step:

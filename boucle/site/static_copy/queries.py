@@ -9,6 +9,7 @@ from django.db.models import Q
 from django.urls import reverse
 
 from boucle.commons.moderation.queries.situation import select_archive
+from boucle.commons.opendata.datasets.engine import Selection
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.enums import CapStatus
 from boucle.during.crisis.instructions.queries import match_recent
@@ -22,7 +23,6 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.basemap import tile_source, tilefile
 from boucle.foundation.territories.models import Territory
-from boucle.site.catalogue.engine import Selection
 from boucle.site.catalogue.queries import datasets
 
 

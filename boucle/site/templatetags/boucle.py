@@ -14,6 +14,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
 from boucle.site import queries
+from boucle.site.guides import queries as guides_queries
 from boucle.site.registry import navigation
 from boucle.site.templatetags import components
 
@@ -41,6 +42,17 @@ def site_url(context: Context, route: str, *args: str) -> str:
 
 
 @register.simple_tag(takes_context=True)
+def guide_url(context: Context) -> str:
+    """Return the URL of the guide's section about the current page, or else of the list of guides."""
+    match = getattr(context.get("request"), "resolver_match", None)
+    found = guides_queries.find_section(match.view_name, guides_queries.get_language()) if match else None
+    if found is None:
+        return site_url(context, "site:guides")
+    name, anchor = found
+    return f"{site_url(context, 'site:guide', name)}#{anchor}"
+
+
+@register.simple_tag(takes_context=True)
 def commune_query(context: Context) -> str:
     """Return the query string with which a link to a shared page keeps the visitor's commune."""
     return navigation.build_commune_query(context.get("home_territory"))
@@ -53,14 +65,14 @@ def main_menu_links(context: Context) -> list[NavLink]:
     namespace = context.get("menu_namespace") or (navigation.get_namespace(request) if request else "")
     if not (territory := context.get("home_territory")):
         return []
-    has_plan, notebooks = queries.get_public_content(territory)
+    has_plan, links = queries.get_public_content(territory)
     path = request.path if request else ""
-    return navigation.build_main_menu(territory, namespace, path, has_plan=has_plan, notebooks=notebooks)
+    return navigation.build_main_menu(territory, namespace, path, has_plan=has_plan, links=links)
 
 
 @register.simple_tag(takes_context=True)
 def footer_links(context: Context, column: str) -> list[NavLink]:
-    return navigation.build_links(navigation.FOOTER_COLUMNS[column], context.get("home_territory"))
+    return navigation.build_links(navigation.list_footer(column), context.get("home_territory"))
 
 
 @register.simple_tag

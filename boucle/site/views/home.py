@@ -6,8 +6,6 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_safe
 
-from boucle.after.library.models import Notebook
-from boucle.after.library.notebooks.queries import list_notebooks
 from boucle.commons.search.counts import queries as counts_queries
 from boucle.during.crisis.alerts import banner, first_screen, public_map
 from boucle.during.crisis.shelters.queries import list_public_shelters
@@ -27,7 +25,6 @@ from boucle.site import queries
 
 MAX_COMMUNE_CHOICES = 400  # 20 kB of options
 MAX_NEIGHBOURING_CRISES = 10
-MAX_NOTEBOOKS = 6
 MAX_SEARCH_LENGTH = 200
 
 
@@ -130,14 +127,9 @@ def _build_resident_context(place: Territory, group: Territory, situation: Situa
         "has_plan": queries.get_public_content(place).has_plan,
         "town_phone": find_help_phone(place),
         "shelters": list_public_shelters(place),
-        "notebooks": _list_notebooks(group),
+        "readings": queries.list_readings(group),
         "risks": [] if situation else queries.list_advice(place),
     }
-
-
-@territories_queries.cache_by_revision
-def _list_notebooks(group: Territory) -> list[Notebook]:
-    return list(list_notebooks(group, is_editor=False)[:MAX_NOTEBOOKS])
 
 
 def _list_commune_choices(place: Territory) -> list[Territory]:

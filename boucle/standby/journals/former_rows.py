@@ -39,7 +39,7 @@ ADDED_COLUMNS: dict[str, dict[str, Any]] = {
     "watch.PublicAlert": {"zone_id": None, "proposal": None},
     "watch.MunicipalOrder": {"zone_id": None},
     "watch.DoorTeam": {"merged_into_id": None},
-    "watch.Household": {"case_id": None, "replaced_by_id": None, "left_behind": None},
+    "watch.Household": {"case_id": None, "replaced_by_id": None, "left_behind": None, "pets": ""},
     "watch.AlertCall": {"case_id": None, "due_since": None},
     "watch.Shelter": {"is_lent": False, "confirmed_at": None},
     "watch.Room": {"asks_news": False},

@@ -6,14 +6,14 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core.open_items import Words
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.tasks.models import Task
 from boucle.standby.journals import changes, comparison
 from boucle.standby.models import Conflict
 
 
-def list_kinds() -> list[Kind]:
-    kind = Kind(
+def list_kinds() -> list[ItemKind]:
+    kind = ItemKind(
         name="standby_conflict",
         label=gettext_lazy("Conflicts with the standby laptop"),
         records=Conflict.objects.all(),

@@ -12,13 +12,19 @@ class ConsultationsConfig(AppConfig):
     label = "consultations"
 
     def ready(self) -> None:
+        from boucle.commons.plugins.registry import register_plugin
         from boucle.foundation.core import recompute_registry
         from boucle.foundation.lifecycle import registry
+        from boucle.foundation.personal_data.actions import endings
         from boucle.together.consultations.draw import actions as draw_actions
         from boucle.together.consultations.opinions import actions as opinions_actions
         from boucle.together.consultations.opinions import maps
+        from boucle.together.consultations.panel import actions as panel_actions
+        from boucle.together.consultations.plugin import PLUGIN
         from boucle.together.consultations.rounds import actions as rounds_actions
 
+        register_plugin(PLUGIN)
+        endings.REPLAYS["panel"] = panel_actions.replay_opt_outs  # the key is stored
         _register_consultations()
         _register_statements()
         _register_ideas()

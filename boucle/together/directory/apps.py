@@ -10,13 +10,16 @@ class DirectoryConfig(AppConfig):
     def ready(self) -> None:
         from django.utils.translation import gettext_lazy as _
 
+        from boucle.commons.plugins.registry import register_plugin
         from boucle.foundation.actors import rules
         from boucle.foundation.actors.actions import content
         from boucle.foundation.actors.models import Actor
         from boucle.foundation.actors.queries import fields
         from boucle.foundation.lifecycle import registry
         from boucle.together.directory import exports, forms, queries
+        from boucle.together.directory.plugin import PLUGIN
 
+        register_plugin(PLUGIN)
         registry.register_kind(
             registry.Kind(
                 code="actor",

@@ -14,14 +14,17 @@ class WorkshopsConfig(AppConfig):
 
         from boucle.before.plans import events as plans_events
         from boucle.before.plans import registry as plans_registry
+        from boucle.commons.plugins.registry import register_plugin
         from boucle.foundation.lifecycle import registry
         from boucle.together.consultations import events as consultations_events
         from boucle.together.workshops.lineage import actions as lineage_actions
         from boucle.together.workshops.lineage import queries as lineage_queries
         from boucle.together.workshops.models import Workshop
+        from boucle.together.workshops.plugin import PLUGIN
         from boucle.together.workshops.results import content
         from boucle.together.workshops.steps.actions import workshop
 
+        register_plugin(PLUGIN)
         plans_registry.NOTE_PANELS.append(lineage_queries.build_section_panel)
         consultations_events.round_closed.connect(lineage_actions.refresh_verdicts)
         consultations_events.consultation_closed.connect(lineage_actions.refresh_verdicts)

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from boucle.during.cases.engine import history
-from boucle.during.cases.engine.standing import Facts, Lodging, compute_standing
+from boucle.during.cases.engine.standing import CaseContext, Lodging, compute_standing
 
 pytestmark = pytest.mark.essential
 
@@ -36,7 +36,7 @@ class News:
 
 
 def compute(*updates, kind="household", largest_entry=2, **facts):
-    return compute_standing(Facts(kind=kind, largest_entry=largest_entry, **facts), updates, at(9))
+    return compute_standing(CaseContext(kind=kind, largest_entry=largest_entry, **facts), updates, at(9))
 
 
 def test_good_news_from_before_the_order_does_not_count():

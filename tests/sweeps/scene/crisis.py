@@ -10,7 +10,7 @@ from boucle.before.town.models import Refuge
 from boucle.demo import garon_valley, liege_basin, roles
 from boucle.demo.villeurbanne import context as villeurbanne
 from boucle.during.cases.actions.reports import Report
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseInstruction, CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.group import actions as group_actions
@@ -47,7 +47,7 @@ def unvisited_door():
     """No team had been to it when its order was lifted."""
     room, user = _get_flood()
     door = Case.objects.filter(situation=room.situation, kind=CaseKind.ADDRESS).latest("pk")
-    Case.objects.filter(pk=door.pk).update(instruction=Instruction.CHECK, status=CaseStatus.TO_WARN)
+    Case.objects.filter(pk=door.pk).update(instruction=CaseInstruction.CHECK, status=CaseStatus.TO_WARN)
     yield Walk(user, [reverse("crisis:unaccounted", args=[room.pk])])
 
 

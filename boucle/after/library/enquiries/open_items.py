@@ -7,11 +7,11 @@ from boucle.after.library.enquiries.queries import TERRITORY
 from boucle.after.library.models import Enquiry
 from boucle.foundation.core.open_items import Words
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 
 
-def list_kinds() -> list[Kind]:
-    kind = Kind(
+def list_kinds() -> list[ItemKind]:
+    kind = ItemKind(
         name="enquiry",
         label=gettext_lazy("Requests for an introduction"),
         records=Enquiry.objects.select_related("article__contribution"),

@@ -12,7 +12,7 @@ from boucle.after.recovery.actions import files, households
 from boucle.after.recovery.enums import STRICKEN, Damage, get_worst
 from boucle.after.recovery.models import Recovery, VictimFile, Visit
 from boucle.after.recovery.queries import files as queries
-from boucle.during.cases.enums import CaseKind, CaseOrigin, Instruction
+from boucle.during.cases.enums import CaseInstruction, CaseKind, CaseOrigin
 from boucle.during.cases.models import Case
 from boucle.during.cases.queries import IS_NAMED
 from boucle.during.crisis import actions as crisis_actions
@@ -174,7 +174,7 @@ def _build_door(recovery: Recovery, house: Address, street: str) -> Case:
         origin=CaseOrigin.ADDRESS,
         key=fit(Case, "key", addresses.build_door_key(house) if house.street else f"address:{words}"),
         kind=CaseKind.ADDRESS,
-        instruction=Instruction.RETURN,
+        instruction=CaseInstruction.RETURN,
         size=0,
         headcount=0,
         street=street,

@@ -12,7 +12,7 @@ from boucle.after.recovery.enums import AT_HOME, AWAY, SETTLED, STRICKEN, Damage
 from boucle.after.recovery.models import Notice, Recognition, Recovery, VictimFile, Visit
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine import matching
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction
+from boucle.during.cases.enums import CaseInstruction, CaseKind, CaseStatus
 from boucle.during.cases.models import Case, Listing
 from boucle.during.crisis.models import Stay
 from boucle.foundation.core import clock, person_names
@@ -223,7 +223,7 @@ def select_cases(recovery: Recovery) -> QuerySet[Case]:
 
 
 def count_unfiled_evacuees(recovery: Recovery) -> int:
-    ordered = select_cases(recovery).filter(cases_queries.IS_NAMED, instruction=Instruction.LEAVE)
+    ordered = select_cases(recovery).filter(cases_queries.IS_NAMED, instruction=CaseInstruction.LEAVE)
     return ordered.filter(evacuated__gt=0).count()
 
 

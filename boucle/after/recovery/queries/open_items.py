@@ -12,14 +12,14 @@ from django.utils.translation import gettext_lazy
 from boucle.after.recovery.models import Recovery, VictimFile
 from boucle.after.recovery.queries import files, recoveries
 from boucle.foundation.core.open_items import Words
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     opened = VictimFile.objects.filter(files.IS_OPEN, recovery=OuterRef("pk"), merged_into=None)
     waiting = opened.filter(files.NEEDS_LODGING | files.IS_TO_CHECK)
     lodged = opened.filter(lodging_until__isnull=False).order_by("lodging_until")
-    kind = Kind(
+    kind = ItemKind(
         name="recovery",
         label=gettext_lazy("Follow-up of victims"),
         records=recoveries.select_recoveries(),

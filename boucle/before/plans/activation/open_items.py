@@ -12,7 +12,7 @@ from boucle.before.plans.models import Activation, Recipient
 from boucle.before.plans.models.recipient import ANSWER_WITHIN
 from boucle.foundation.core.open_items import Person, Words, if_past
 from boucle.foundation.messages.models import MAX_PENDING, OutgoingEmail
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.enums import Status
 from boucle.foundation.sms.models import OutgoingSms
@@ -26,7 +26,7 @@ ACTIVATION_COLUMNS = {
 }
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     texts = OutgoingSms.objects.filter(
         pk__in=Recipient.sms.through.objects.filter(recipient=OuterRef(OuterRef("pk"))).values("outgoingsms")
     )
@@ -38,7 +38,7 @@ def list_kinds() -> list[Kind]:
     is_running = Q(activation__ended_at=None, activation__situation__closed_at=None)
     is_called = Q(stands_in_for=None) | Q(call_at__isnull=False)
     email_columns = {f"email_{name}": f"email__{name}" for name in ("created_at", "sent_at", "next_at", "error_type")}
-    kind = Kind(
+    kind = ItemKind(
         name="recipient",
         label=gettext_lazy("Calls to make to the crisis team"),
         records=Recipient.objects.select_related("user", "contact").annotate(**sms_columns),

@@ -140,7 +140,7 @@ def _link(section: Section, records: Iterable[Entry]) -> None:
 
 
 @transaction.atomic
-def list_town_records(*, section: Section, user: User | None) -> int:
+def link_town_records(*, section: Section, user: User | None) -> int:
     """List in a section the town's records that its plan does not show yet, and return how many."""
     if section.content not in types.RELATIONS:
         return 0
@@ -155,7 +155,7 @@ def list_town_records(*, section: Section, user: User | None) -> int:
 
 def complete_lists(*, plan: Plan, user: User) -> None:
     for section in plan.sections.filter(content__in=types.RELATIONS).order_by("pk"):
-        list_town_records(section=section, user=user)
+        link_town_records(section=section, user=user)
 
 
 @transaction.atomic
@@ -174,7 +174,7 @@ def replace_list(*, section: Section) -> None:
     """Follow a change of the section's content. The records of its former type stay the town's."""
     for relation in types.RELATIONS.values():
         getattr(section, relation).clear()
-    list_town_records(section=section, user=None)
+    link_town_records(section=section, user=None)
 
 
 def revive_records(*, section: Section) -> None:

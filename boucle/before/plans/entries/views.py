@@ -281,10 +281,10 @@ def import_list(request: MemberRequest, reference: str) -> HttpResponseBase:
 
 
 @member_view("POST")
-def list_town_records(request: MemberRequest, reference: str) -> HttpResponseBase:
+def link_town_records(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Add to a section the town's records that its plan does not show."""
     entry_set = get_editable_entries(request, reference)
-    actions.list_town_records(section=entry_set.section, user=request.user)
+    actions.link_town_records(section=entry_set.section, user=request.user)
     return redirect(entry_set.build_url())
 
 

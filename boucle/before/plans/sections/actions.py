@@ -78,7 +78,7 @@ def add_section(
         section.keeper = keeper
         section.save()
         if not starts_empty:
-            entries_actions.list_town_records(section=section, user=user)
+            entries_actions.link_town_records(section=section, user=user)
     return section
 
 

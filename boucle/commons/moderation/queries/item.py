@@ -36,7 +36,7 @@ class SimilarItem:
 
 
 @dataclass(frozen=True)
-class Item:
+class UnderReview:
     row: Contribution
     kind: registry.Kind
     changes: moderation_changes.Changes
@@ -61,12 +61,12 @@ class Item:
         return self.steps[0].transition.number if self.steps else 0
 
 
-def build_item(contribution: Contribution, user: User) -> Item:
+def build_item(contribution: Contribution, user: User) -> UnderReview:
     transitions = list(contribution.transitions.select_related("actor").order_by("number"))
     by = rules.Principal(user=user)
     allowed_verbs = rules.list_allowed_verbs(contribution, DECISIONS, by)
     kind = registry.get_kind(contribution.kind)
-    return Item(
+    return UnderReview(
         row=contribution,
         kind=kind,
         changes=moderation_changes.compute_changes(contribution),
@@ -136,6 +136,6 @@ def _is_mergeable(contribution: Contribution, other: Contribution) -> bool:
     return contribution.kind == other.kind and contribution.nature == other.nature and other.merged_into_id is None
 
 
-def can_edit(item: Item) -> bool:
+def can_edit(item: UnderReview) -> bool:
     """Return whether the user may revise the item and its kind provides a prefilled form."""
     return Verb.REVISE in item.allowed_verbs and item.kind.initial is not None and bool(item.kind.form_class)

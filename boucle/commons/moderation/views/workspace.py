@@ -123,7 +123,7 @@ def _get_queue_entry(
     )
 
 
-def _build_item_context(item: moderation_item.Item, queue: moderation_queue.Queue) -> dict[str, Any]:
+def _build_item_context(item: moderation_item.UnderReview, queue: moderation_queue.Queue) -> dict[str, Any]:
     index = queue.find_index(item.row.reference)
     previous, following = queue.get_neighbours(item.row.reference)
     return {

@@ -7,7 +7,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import status
-from boucle.during.cases.enums import CaseKind, Instruction
+from boucle.during.cases.enums import CaseInstruction, CaseKind
 from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.foundation.core.actions import bulk_insert, bulk_update
 from boucle.foundation.situations.models import Situation
@@ -97,7 +97,7 @@ def _pass_on(situation: Situation, ids: list[int]) -> None:
         successors[situation_id].append(pk)
     for situation_id, case_ids in sorted(successors.items()):
         hand_over(situation.held_cases.filter(pk__in=case_ids), situation_id)
-    returned = Case.objects.filter(queries.IS_NAMED, pk__in=ids, instruction=Instruction.RETURN)
+    returned = Case.objects.filter(queries.IS_NAMED, pk__in=ids, instruction=CaseInstruction.RETURN)
     home = list(returned.exclude(pk__in=remaining.filter(is_ordered=True).values("case")).values_list("pk", flat=True))
     Case.objects.filter(pk__in=home).update(zone=None, instruction="", street="", is_unlocated=False)
     status.refresh(home)

@@ -13,7 +13,7 @@ from boucle.during.cases import events, queries
 from boucle.during.cases.actions import sharing, sites, status
 from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.engine.loans import MAX_PHONES, Loan
-from boucle.during.cases.enums import CaseKind, Instruction
+from boucle.during.cases.enums import CaseInstruction, CaseKind
 from boucle.during.cases.models import DOOR_FIELDS, Case, Listing
 from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -23,7 +23,7 @@ from boucle.foundation.territories.addresses.values import NO_ADDRESS
 
 MAX_SIFTED = 200  # with more new cases, nearly every listed one resembles one of them
 KIND_PRECEDENCE = (CaseKind.SITE, CaseKind.PERSON, CaseKind.HOUSEHOLD)  # for the row that stands for a group
-ORDER_PRECEDENCE = ("", Instruction.RETURN, Instruction.CHECK, Instruction.LEAVE)
+ORDER_PRECEDENCE = ("", CaseInstruction.RETURN, CaseInstruction.CHECK, CaseInstruction.LEAVE)
 ORDER_FIELDS = ("zone_id", "instruction", "is_unlocated", *DOOR_FIELDS)
 BORROWED = ("zone", *ORDER_FIELDS, "phones", "address", *stored.COLUMNS, "is_fragile")
 COMPARED = "pk merged_into_id site_id origin kind name name_key phones address evacuated headcount".split()

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases import engine, events, queries
 from boucle.during.cases.actions import status
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseInstruction, CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, fast_select
@@ -150,7 +150,7 @@ def _keep_site_counts(case: Case, report: Report) -> Report:
         return report
     if report.team and report.status in engine.OUT:
         note = _("The team found the site empty: check its counts.")
-    elif case.instruction == Instruction.CHECK and report.status in engine.SAFE:
+    elif case.instruction == CaseInstruction.CHECK and report.status in engine.SAFE:
         note = _("Some of this site’s people are still not accounted for: correct its counts.")
     else:
         return report

@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 
 from boucle.during.cases import engine, events, registry
 from boucle.during.cases.engine import standing
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseInstruction, CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import COMPUTED, Case, Listing, StatusUpdate
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.actions import bulk_insert, bulk_update
@@ -96,12 +96,12 @@ def _find_stays(ids: list[int]) -> dict[int, standing.Lodging | None]:
 
 def _gather_facts(
     root: Case, group: list[Case], hours: int, stays: dict[int, standing.Lodging | None]
-) -> standing.Facts:
+) -> standing.CaseContext:
     ids = {row.pk for row in group}
     rejoined = [row for row in group if row.split_from_id and row.split_from_id in ids]
     entries = [row for row in group if row.pk not in stays and row not in rejoined]
     counted = [row for row in group if row.size]
-    return standing.Facts(
+    return standing.CaseContext(
         kind=root.kind,
         instruction=root.instruction,
         since=max(filter(None, (row.since for row in group)), default=None),
@@ -124,7 +124,9 @@ def ask_again(*, cases: QuerySet[Case], source: StatusSource) -> list[Case]:
     for ids in iter_chunks(row[0] for row in rows):
         asked = Case.objects.filter(pk__in=ids)
         # Those who were found after the return are not lost again by being asked for news.
-        asked.filter(instruction=Instruction.CHECK, status__in=engine.SAFE).update(instruction=Instruction.RETURN)
+        asked.filter(instruction=CaseInstruction.CHECK, status__in=engine.SAFE).update(
+            instruction=CaseInstruction.RETURN
+        )
         asked.update(since=now)
     return add_updates(
         [

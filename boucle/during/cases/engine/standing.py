@@ -22,7 +22,7 @@ class Lodging:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Facts:
+class CaseContext:
     """What is known of a case and of the entries linked to it, besides its history."""
 
     kind: str
@@ -79,7 +79,7 @@ class Standing:
     is_to_notify: bool = False
 
 
-def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> Standing:
+def compute_standing(facts: CaseContext, updates: Sequence[Update], now: datetime) -> Standing:
     """Apply each rule in turn. `updates` are in the order in which they happened."""
     own = list_own_updates(facts, updates)
     returned_at = find_return(facts, updates)
@@ -102,7 +102,7 @@ def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> 
     return distrust_unsafe_shelter(standing, facts)
 
 
-def _start_from(state: history.Resolution, facts: Facts) -> Standing:
+def _start_from(state: history.Resolution, facts: CaseContext) -> Standing:
     standing = Standing(
         rival=state.rival.status if state.rival else "",
         counts=state.counts if facts.is_site else None,
@@ -116,12 +116,12 @@ def _start_from(state: history.Resolution, facts: Facts) -> Standing:
     return replace(standing, status=news.status, status_at=news.at, source=news.source, place=news.place)
 
 
-def list_own_updates(facts: Facts, updates: Sequence[Update]) -> list[Update]:
+def list_own_updates(facts: CaseContext, updates: Sequence[Update]) -> list[Update]:
     """One camper who reaches a shelter does not make the campsite safe, nor two people a household of three."""
     return [each for each in updates if not (facts.is_counted_by_head and each.source == "shelter")]
 
 
-def count_heads(facts: Facts) -> int:
+def count_heads(facts: CaseContext) -> int:
     """Linked entries describe the same people, so they count as the largest, not as the sum."""
     return max(facts.registered, count_announced(facts.stays), facts.largest_entry)
 
@@ -132,14 +132,14 @@ def count_announced(stays: Sequence[Lodging]) -> int:
     return max((total + stay.left_behind for total, stay in zip(arrived, stays, strict=True)), default=0)
 
 
-def find_last_question(facts: Facts) -> datetime | None:
+def find_last_question(facts: CaseContext) -> datetime | None:
     """Good news of a household says nothing of those who, it later tells a shelter, stayed behind."""
     is_parted = facts.is_counted_by_head and not facts.is_site
     told = [stay.arrived_at for stay in facts.stays if stay.left_behind and is_parted]
     return max(filter(None, [facts.since, *told]), default=None)
 
 
-def keep_last_place(standing: Standing, facts: Facts, updates: Sequence[Update]) -> Standing:
+def keep_last_place(standing: Standing, facts: CaseContext, updates: Sequence[Update]) -> Standing:
     """Somebody who is asked again is probably still where they went."""
     if not (facts.instruction and standing.source == "round"):
         return standing
@@ -147,7 +147,7 @@ def keep_last_place(standing: Standing, facts: Facts, updates: Sequence[Update])
     return replace(standing, place=places[-1] if places else "")
 
 
-def forget_place_after_check_out(standing: Standing, facts: Facts, updates: Sequence[Update]) -> Standing:
+def forget_place_after_check_out(standing: Standing, facts: CaseContext, updates: Sequence[Update]) -> Standing:
     """Once the last of them has left their shelter, no place that was given before holds for them all."""
     if standing.status in GRAVITY or facts.present:
         return standing
@@ -159,14 +159,14 @@ def forget_place_after_check_out(standing: Standing, facts: Facts, updates: Sequ
     return standing
 
 
-def find_return(facts: Facts, updates: Sequence[Update]) -> datetime | None:
+def find_return(facts: CaseContext, updates: Sequence[Update]) -> datetime | None:
     """Return when their order was lifted, unless another holds them since."""
     if not facts.instruction or facts.must_leave:
         return None
     return max((each.at for each in updates if each.is_notified is False), default=None)
 
 
-def is_to_notify(standing: Standing, facts: Facts, updates: Sequence[Update]) -> bool:
+def is_to_notify(standing: Standing, facts: CaseContext, updates: Sequence[Update]) -> bool:
     """The return is something to tell, not a status. A casualty without a phone has nobody to tell."""
     if find_return(facts, updates) is None or (standing.status in CASUALTIES and not facts.has_phone):
         return False
@@ -180,7 +180,7 @@ def has_notified(update: Update) -> bool:
     return bool(update.is_notified or (is_news and update.source in SPOKEN))
 
 
-def treat_well_as_warned(standing: Standing, facts: Facts, returned_at: datetime | None = None) -> Standing:
+def treat_well_as_warned(standing: Standing, facts: CaseContext, returned_at: datetime | None = None) -> Standing:
     """Under an order to leave, being well at home is not being safe. The return does not make it so afterwards."""
     is_before_return = returned_at and standing.status_at and standing.status_at < returned_at
     if standing.status == "well" and (facts.must_leave or is_before_return):
@@ -188,7 +188,7 @@ def treat_well_as_warned(standing: Standing, facts: Facts, returned_at: datetime
     return standing
 
 
-def treat_reached_as_well(standing: Standing, facts: Facts) -> Standing:
+def treat_reached_as_well(standing: Standing, facts: CaseContext) -> Standing:
     """Count as safe those who spoke to staff and were not told to leave. A texted "OK" is only an acknowledgement."""
     is_reached = standing.status == "warned" and standing.source in SPOKEN and not standing.counts
     must_be_found = facts.instruction or facts.is_told_to_leave or standing.tried_at
@@ -197,7 +197,7 @@ def treat_reached_as_well(standing: Standing, facts: Facts) -> Standing:
     return standing
 
 
-def preserve_departures(standing: Standing, facts: Facts) -> Standing:
+def preserve_departures(standing: Standing, facts: CaseContext) -> Standing:
     """After the return, only those of a group who never left are looked for, even once the others have gone home."""
     if facts.instruction != "check" or standing.counts or standing.status not in ("to_warn", "warned"):
         return standing
@@ -212,7 +212,7 @@ def is_displaced(updates: Sequence[Update]) -> bool:
     return bool(answers and answers[-1])
 
 
-def add_sheltered_by_head(standing: Standing, facts: Facts, now: datetime) -> Standing:
+def add_sheltered_by_head(standing: Standing, facts: CaseContext, now: datetime) -> Standing:
     """Those who are in a shelter's register have left and arrived. The others keep the case's status."""
     registered = count_registered(standing, facts)
     if not facts.is_counted_by_head or not registered:
@@ -227,19 +227,19 @@ def add_sheltered_by_head(standing: Standing, facts: Facts, now: datetime) -> St
     return replace(standing, counts=counts, status=status, status_at=standing.status_at or now)
 
 
-def count_registered(standing: Standing, facts: Facts) -> int:
+def count_registered(standing: Standing, facts: CaseContext) -> int:
     """Once they may go home, leaving the shelter does not make them unaccounted for."""
     return facts.sheltered if facts.instruction == "return" and standing.source != "round" else facts.present
 
 
-def is_lift_over(standing: Standing, facts: Facts) -> bool:
+def is_lift_over(standing: Standing, facts: CaseContext) -> bool:
     """The last of them have reached a shelter since transport was asked for."""
     last_arrival = max(filter(None, (stay.arrived_at for stay in facts.stays)), default=None)
     is_later = bool(last_arrival and standing.status_at and last_arrival >= standing.status_at)
     return standing.status == "transport" and count_registered(standing, facts) >= standing.headcount and is_later
 
 
-def let_good_news_expire(standing: Standing, facts: Facts, returned_at: datetime | None = None) -> Standing:
+def let_good_news_expire(standing: Standing, facts: CaseContext, returned_at: datetime | None = None) -> Standing:
     """News of a person at home lasts one round, or half on life support, from the return at the earliest."""
     if facts.kind != "person" or facts.must_leave or standing.status_at is None or standing.status == "to_warn":
         return standing
@@ -248,7 +248,7 @@ def let_good_news_expire(standing: Standing, facts: Facts, returned_at: datetime
     return replace(standing, expires_at=start + timedelta(hours=hours))
 
 
-def let_stays_lapse(standing: Standing, facts: Facts, state: history.Resolution) -> Standing:
+def let_stays_lapse(standing: Standing, facts: CaseContext, state: history.Resolution) -> Standing:
     """Date the end of what only a shelter's register says. Once it has passed, they are to confirm again."""
     listed = [stay for stay in facts.stays if stay.is_present]
     has_other_news = state.current is not None and not state.is_sheltered and state.current.status not in UNCONFIRMED
@@ -260,7 +260,7 @@ def let_stays_lapse(standing: Standing, facts: Facts, state: history.Resolution)
     return replace(standing, expires_at=min(filter(None, ends), default=None))
 
 
-def count_evacuated(standing: Standing, facts: Facts) -> Standing:
+def count_evacuated(standing: Standing, facts: CaseContext) -> Standing:
     """Count those who left on an order, or came to a shelter. Neither a round nor the return lowers the count."""
     if facts.instruction == "return" or (facts.must_leave and standing.source == "round"):
         return replace(standing, evacuated=facts.evacuated)
@@ -276,7 +276,7 @@ def is_accounted_for(standing: Standing) -> bool:
     return standing.status in SAFE and standing.source not in SELF_DECLARED
 
 
-def ask_for_visit(standing: Standing, facts: Facts, state: history.Resolution) -> Standing:
+def ask_for_visit(standing: Standing, facts: CaseContext, state: history.Resolution) -> Standing:
     """Date the visit that a person needs, unless they are accounted for or something graver is known."""
     if facts.kind != "person" or standing.status in GRAVITY or is_accounted_for(standing):
         return standing
@@ -290,7 +290,7 @@ def ask_for_visit(standing: Standing, facts: Facts, state: history.Resolution) -
     return replace(standing, visit_at=min(filter(None, reasons), default=None))
 
 
-def distrust_unsafe_shelter(standing: Standing, facts: Facts) -> Standing:
+def distrust_unsafe_shelter(standing: Standing, facts: CaseContext) -> Standing:
     """Whatever else is said of them, those whom an evacuated shelter's register still lists are not safe."""
     exposed = [stay for stay in facts.stays if stay.is_present and stay.unsafe_shelter]
     if not exposed:

@@ -47,7 +47,7 @@ def list_banner_alerts(territory: Territory | None) -> list[Announcement]:
     return public_orders.merge(territory, list_orders(territory), alerts)
 
 
-def list_orders(territory: Territory) -> list[public_orders.Order]:
+def list_orders(territory: Territory) -> list[public_orders.PublicOrder]:
     has_orders = _check_site_content(territories_queries.find_group(territory)).has_orders
     return public_orders.list_orders(territory) if has_orders else []
 

@@ -23,7 +23,7 @@ CONFINED_SHELTER = "confined shelter"
 
 
 @dataclass(frozen=True)
-class Change:
+class PlaceChange:
     kind: str  # a ZoneKind, or one of the four above
     name: str
     at: datetime
@@ -46,7 +46,7 @@ class Change:
         return f"{change} {instead % {'shelter': self.instead}}" if self.instead else change
 
 
-def list_changes(alert: PublicAlert, steps: Sequence[str] = ()) -> list[Change]:
+def list_changes(alert: PublicAlert, steps: Sequence[str] = ()) -> list[PlaceChange]:
     """Return the changes to show next to a published alert, whose own text cannot be edited.
 
     They name one shelter to go to instead, unless the `steps` shown beside them already do.
@@ -79,9 +79,9 @@ def _name_unavailability(shelter: Shelter) -> str:
 
 
 @territories_queries.cache_by_revision
-def _get_changes(territory: Territory, alert: PublicAlert) -> tuple[Change, ...]:
+def _get_changes(territory: Territory, alert: PublicAlert) -> tuple[PlaceChange, ...]:
     shelters = [
-        Change(
+        PlaceChange(
             _name_unavailability(each),
             each.name,
             each.closed_at or each.opened_at,
@@ -91,7 +91,7 @@ def _get_changes(territory: Territory, alert: PublicAlert) -> tuple[Change, ...]
     closures = [*_list_zone_closures(territory, alert), *_list_road_notices(territory, alert)]
     in_force = {(kind, _build_key(name)) for kind, name, end in closures if end is None or end > clock.now()}
     ended = {
-        (kind, _build_key(name)): Change(kind, name, end)
+        (kind, _build_key(name)): PlaceChange(kind, name, end)
         for kind, name, end in closures
         if end is not None and (kind, _build_key(name)) not in in_force
     }

@@ -220,11 +220,11 @@ class LocalizedAlert:
         return says_to_wait or responses.SHELTER in instructions_queries.list_responses(self.alert)
 
     @cached_property
-    def banner_changes(self) -> list[changes.Change]:
+    def banner_changes(self) -> list[changes.PlaceChange]:
         return changes.list_changes(self.alert)
 
     @cached_property
-    def changes(self) -> list[changes.Change]:
+    def changes(self) -> list[changes.PlaceChange]:
         return changes.list_changes(self.alert, self.first.steps)
 
 

@@ -22,7 +22,7 @@ from boucle.during.crisis.signals.notices import queries as notices_queries
 from boucle.foundation.core.open_items import Words, if_past
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 
 # Approvers are emailed at once. If they have not responded after this delay, the draft is escalated.
@@ -36,14 +36,14 @@ ALERT_WATCHES = (Watch(PublicAlert), Watch(PublicAlert, field="follows"), ROOM_W
 NOTICE_WATCHES = (Watch(Notice), Watch(Contribution, "contribution", changing="state territory situation"))
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     return [_declare_kept_alerts(), _declare_denials(), _declare_drafts(), _declare_reports(), _declare_notices()]
 
 
-def _declare_kept_alerts() -> Kind:
+def _declare_kept_alerts() -> ItemKind:
     """Renewal reminders go in the log, but not after closing. These items replace them."""
     is_kept = Q(~Exists(SENT_SUCCESSORS), sent_at__isnull=False, room__situation__closed_at__lt=F("expires_at"))
-    return Kind(
+    return ItemKind(
         name="kept_alert",
         label=gettext_lazy("Alerts kept in force after closing"),
         records=PublicAlert.objects.all(),
@@ -77,10 +77,10 @@ def _describe_alert(alert: PublicAlert, status: str) -> Words:
     return Words(title=alert.texts[0]["headline"], status=status, url=url)
 
 
-def _declare_denials() -> Kind:
+def _declare_denials() -> ItemKind:
     is_published = Q(is_denial=True, signal__isnull=False, contribution__state=State.PUBLISHED)
     checks = Check.objects.filter(signal=OuterRef("signal")).order_by("-at")
-    return Kind(
+    return ItemKind(
         name="disputed_denial",
         label=gettext_lazy("Public denials to check again"),
         records=Notice.objects.select_related("signal"),
@@ -112,10 +112,10 @@ def _describe_denial(notice: Any) -> Words:
     )
 
 
-def _declare_drafts() -> Kind:
+def _declare_drafts() -> ItemKind:
     is_superseded = Exists(PublicAlert.objects.filter(follows=OuterRef("follows"), sent_at__isnull=False))
     is_live = Q(room__situation__closed_at=None) | Q(zone__isnull=False)
-    return Kind(
+    return ItemKind(
         name="alert",
         label=gettext_lazy("Alerts awaiting approval"),
         records=PublicAlert.objects.all(),
@@ -146,8 +146,8 @@ def _build_draft(alert: Any) -> Facts:
     )
 
 
-def _declare_reports() -> Kind:
-    return Kind(
+def _declare_reports() -> ItemKind:
+    return ItemKind(
         name="situation_report",
         label=gettext_lazy("Situation reports awaiting signature"),
         records=SituationReport.objects.select_related("room"),
@@ -169,9 +169,9 @@ def _declare_reports() -> Kind:
     )
 
 
-def _declare_notices() -> Kind:
+def _declare_notices() -> ItemKind:
     is_in_force = Exists(notices_queries.select_in_force().filter(pk=OuterRef("pk")))
-    return Kind(
+    return ItemKind(
         name="notice",
         label=gettext_lazy("Notices still in force after closing"),
         records=Notice.objects.select_related("contribution__situation__territory"),

@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from boucle.commons.maps.queries.background import Point
 from boucle.during.crisis.alerts import banner
-from boucle.during.crisis.alerts.public_orders import Order
+from boucle.during.crisis.alerts.public_orders import PublicOrder
 from boucle.during.crisis.enums import ORDER_KINDS
 from boucle.during.crisis.geometry import shapes
 from boucle.during.crisis.instructions import areas
@@ -43,7 +43,7 @@ def list_closures(territory: Territory) -> list[Closure]:
 def build_map(territory: Territory) -> places.Map | None:
     """Return None unless a zone in force can be drawn."""
     orders = [each for each in banner.list_orders(territory) if each.zone.ended_at is None and each.concerns(territory)]
-    in_force: list[Order | Closure] = [*orders, *list_closures(territory)]
+    in_force: list[PublicOrder | Closure] = [*orders, *list_closures(territory)]
     drawn = [each for each in in_force if each.area.shape][:MAX_ZONES]
     if not drawn:
         return None
@@ -52,7 +52,9 @@ def build_map(territory: Territory) -> places.Map | None:
     return get_across_revisions(territory, (_draw, content), lambda: _draw(territory, drawn, shelters))
 
 
-def _draw(territory: Territory, drawn: list[Order | Closure], shelters: list[tuple[str, Point]]) -> places.Map | None:
+def _draw(
+    territory: Territory, drawn: list[PublicOrder | Closure], shelters: list[tuple[str, Point]]
+) -> places.Map | None:
     zones = [
         places.Place(each.zone.kind, "", each.zone.title, "", *shapes.find_centre(each.area.shape), each.zone.geometry)
         for each in drawn

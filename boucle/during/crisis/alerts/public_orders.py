@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.during.crisis.alerts import display, named_shelters, queries
-from boucle.during.crisis.alerts.changes import Change, list_changes
+from boucle.during.crisis.alerts.changes import PlaceChange, list_changes
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType
 from boucle.during.crisis.instructions import areas, engine, responses
@@ -28,7 +28,7 @@ DEFAULT_STEPS = {"evacuated": ["leave"], "confined": ["inside", "windows"], "rea
 
 
 @dataclass(frozen=True)
-class Order:
+class PublicOrder:
     """A zone that is, or was, an order. It is shared between readers, so it holds nothing in the page's language."""
 
     zone: Zone
@@ -52,7 +52,7 @@ class Order:
             return True
         return any(each == place or each.level != Level.COMMUNE for each in self.area.communes)
 
-    def overlaps(self, other: "Order") -> bool:
+    def overlaps(self, other: "PublicOrder") -> bool:
         return self.area.overlaps(other.area)
 
 
@@ -63,7 +63,7 @@ class LocalizedOrder:
     An alert that was written on its own may announce several orders.
     """
 
-    orders: tuple[Order, ...]
+    orders: tuple[PublicOrder, ...]
     alert: PublicAlert | None = None
     is_beside_evacuation: bool = False
 
@@ -162,14 +162,14 @@ class LocalizedOrder:
         return self._standalone.street_names if self._standalone else self.orders[0].area.street_names
 
     @cached_property
-    def changes(self) -> list[Change]:
+    def changes(self) -> list[PlaceChange]:
         return self._drop_ended_orders(list_changes(self.alert, self.first.steps)) if self.alert else []
 
     @cached_property
-    def banner_changes(self) -> list[Change]:
+    def banner_changes(self) -> list[PlaceChange]:
         return self._drop_ended_orders(list_changes(self.alert)) if self.alert else []
 
-    def _drop_ended_orders(self, found: list[Change]) -> list[Change]:
+    def _drop_ended_orders(self, found: list[PlaceChange]) -> list[PlaceChange]:
         """Another order on the same streets may have ended, but this one holds."""
         return [each for each in found if self._standalone or each.kind not in ORDER_KINDS]
 
@@ -221,8 +221,8 @@ class LocalizedOrder:
 class Return:
     """The end of an order. `held_by` are the orders in force that still hold part of its area."""
 
-    order: Order
-    held_by: list[Order]
+    order: PublicOrder
+    held_by: list[PublicOrder]
 
     @property
     def at(self) -> datetime:
@@ -252,12 +252,12 @@ class Return:
         return _("End of the order to stay indoors: %(area)s") % {"area": area}
 
 
-def _get_order_area(order: Order) -> list[int]:
+def _get_order_area(order: PublicOrder) -> list[int]:
     return [order.zone.room.situation.territory_id]
 
 
 @territories_queries.cache_by_group(_get_order_area)
-def list_orders(territory: Territory) -> list[Order]:
+def list_orders(territory: Territory) -> list[PublicOrder]:
     """Return the real orders in force, gravest first, and the ended ones that an alert may still repeat."""
     zones = Zone.objects.filter(
         territories_queries.match_overlapping(territory.pk, "room__situation__territory"),
@@ -270,11 +270,11 @@ def list_orders(territory: Territory) -> list[Order]:
         ~Exists(instructions_queries.SENT_SUCCESSORS), zone__in=[each.pk for each in found if each.ended_at is None]
     )
     alerts = {each.zone_id: each for each in reversed(latest.exclude(type=CapMessageType.CANCEL))}
-    return [Order(each, alerts.get(each.pk)) for each in found]
+    return [PublicOrder(each, alerts.get(each.pk)) for each in found]
 
 
 def merge(
-    place: Territory, orders: Sequence[Order], alerts: Sequence[PublicAlert]
+    place: Territory, orders: Sequence[PublicOrder], alerts: Sequence[PublicAlert]
 ) -> list[LocalizedOrder | display.LocalizedAlert]:
     """Return each order in force once, with its alert, and the other alerts that no return has overtaken.
 
@@ -306,7 +306,7 @@ def merge(
     return sorted(shown, key=lambda each: not each.is_evacuation)
 
 
-def list_returns(place: Territory, orders: Sequence[Order]) -> list[Return]:
+def list_returns(place: Territory, orders: Sequence[PublicOrder]) -> list[Return]:
     """Return the orders that ended within `RETURN_PERIOD`, latest first."""
     since = clock.now() - instructions_queries.RETURN_PERIOD
     in_force = [each for each in orders if each.zone.ended_at is None]
@@ -315,7 +315,7 @@ def list_returns(place: Territory, orders: Sequence[Order]) -> list[Return]:
     return sorted(returns, key=lambda each: each.at, reverse=True)
 
 
-def is_about(alert: PublicAlert, order: Order) -> bool:
+def is_about(alert: PublicAlert, order: PublicOrder) -> bool:
     """Return whether an alert belongs to an order, or names part of its area."""
     if alert.zone_id is not None:
         return alert.zone_id == order.zone.pk
@@ -326,7 +326,7 @@ def is_about(alert: PublicAlert, order: Order) -> bool:
     return any(map(order.area.touches, alert.list_stretches()))
 
 
-def format_communes(order: Order) -> str:
+def format_communes(order: PublicOrder) -> str:
     communes = order.area.communes
     if len(communes) > display.MAX_NAMED_COMMUNES:
         return order.area.territory.name
@@ -346,7 +346,7 @@ def summarize_names(names: Sequence[str], limit: int) -> str:
     return text % {"names": listed, "count": more}
 
 
-def _holds_nobody(shown: LocalizedOrder | display.LocalizedAlert, in_force: Sequence[Order]) -> bool:
+def _holds_nobody(shown: LocalizedOrder | display.LocalizedAlert, in_force: Sequence[PublicOrder]) -> bool:
     """Return whether it is a lesser order whose whole area must leave."""
     if shown.is_evacuation or not isinstance(shown, LocalizedOrder):
         return False
@@ -354,7 +354,7 @@ def _holds_nobody(shown: LocalizedOrder | display.LocalizedAlert, in_force: Sequ
     return all(any(area.covers(order.area) for area in evacuated) for order in shown.orders)
 
 
-def _is_overtaken(alert: PublicAlert, orders: Iterable[Order]) -> bool:
+def _is_overtaken(alert: PublicAlert, orders: Iterable[PublicOrder]) -> bool:
     """Return whether an order that the alert repeats has ended since, and orders say all the rest of it."""
     repeated = [each for each in orders if is_about(alert, each) and _repeats(alert, each)]
     ended = [each for each in repeated if each.zone.ended_at and alert.sent_at and each.zone.ended_at >= alert.sent_at]
@@ -363,16 +363,16 @@ def _is_overtaken(alert: PublicAlert, orders: Iterable[Order]) -> bool:
     return bool(ended) and not areas.list_uncovered(alert.list_stretches(), by=covered)
 
 
-def _announces(alert: PublicAlert, order: Order) -> bool:
+def _announces(alert: PublicAlert, order: PublicOrder) -> bool:
     is_whole = order.area.is_drawn or not areas.list_uncovered(order.area.stretches, by=alert.list_stretches())
     return is_whole and is_about(alert, order) and _repeats(alert, order)
 
 
-def _repeats(alert: PublicAlert, order: Order) -> bool:
+def _repeats(alert: PublicAlert, order: PublicOrder) -> bool:
     return order.response in instructions_queries.list_responses(alert)
 
 
-def _shares_commune(alert: PublicAlert, order: Order) -> bool:
+def _shares_commune(alert: PublicAlert, order: PublicOrder) -> bool:
     alerted = {*alert.communes.all()} or {alert.room.situation.territory}
     ordered = {*order.area.communes}
     return bool(alerted & ordered) or any(each.level != Level.COMMUNE for each in alerted | ordered)

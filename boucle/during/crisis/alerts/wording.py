@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from boucle.during.crisis.alerts import display, initial_data, translations
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.engine.own_messages import OwnMessage
-from boucle.during.crisis.instructions.engine import Answer, Instruction, Order
+from boucle.during.crisis.instructions.engine import Instruction, Order, Ruling
 from boucle.during.crisis.models import PublicAlert
 from boucle.foundation.territories.addresses.values import Address, Stretch
 
@@ -21,7 +21,7 @@ MAX_UNCUT_STREETS = 6  # saying that there are others would save too little
 
 
 @dataclass(frozen=True)
-class Words:
+class OrderWords:
     """An order, or its end, in one language."""
 
     instruction: str
@@ -39,9 +39,9 @@ class Wording:
 
     alerts: Mapping[str, PublicAlert]
     names_shelters: bool = True  # a call script names those that have room now instead
-    _words: dict[tuple[str, str], Words] = field(default_factory=dict)
+    _words: dict[tuple[str, str], OrderWords] = field(default_factory=dict)
 
-    def write(self, answer: Answer, homes: Sequence[Address], language: str, *, adds_end: bool = False) -> OwnMessage:
+    def write(self, answer: Ruling, homes: Sequence[Address], language: str, *, adds_end: bool = False) -> OwnMessage:
         """The `homes` all have this answer. With `adds_end`, it adds that an order has ended. It has no sender yet."""
         language = language if language in phrases.load_phrases()["languages"] else phrases.DEFAULT_LANGUAGE
         if answer.instruction == Instruction.NONE:
@@ -58,7 +58,7 @@ class Wording:
         short_lines = [*message.short_lines, end] if message.short_lines else []
         return replace(message, lines=[*message.lines, end], short_lines=short_lines)
 
-    def _write_order(self, order: Order | None, answer: Answer, homes: Sequence[Address], language: str) -> OwnMessage:
+    def _write_order(self, order: Order | None, answer: Ruling, homes: Sequence[Address], language: str) -> OwnMessage:
         assert order is not None
         words = self._get_words(order, language)
         subject = self._name_subject(order, answer, homes, language)
@@ -74,7 +74,7 @@ class Wording:
             description=words.description,
         )
 
-    def _write_conditions(self, answer: Answer, homes: Sequence[Address], language: str) -> OwnMessage:
+    def _write_conditions(self, answer: Ruling, homes: Sequence[Address], language: str) -> OwnMessage:
         places: dict[str, list[str]] = {}  # by instruction, as several orders may give the same
         for order in answer.possible:
             instruction = self._get_words(order, language).instruction
@@ -90,24 +90,24 @@ class Wording:
         shelters = list(dict.fromkeys(step for each in words for step in (*each.assembly, *each.shelters)))
         return OwnMessage(language, "", ending[-1], [*lines, *ending], shelters, [*short_lines, *ending])
 
-    def _name_subject(self, order: Order, answer: Answer, homes: Sequence[Address], language: str) -> str:
+    def _name_subject(self, order: Order, answer: Ruling, homes: Sequence[Address], language: str) -> str:
         places = _name_places(order, answer, homes, language)
         return _join(self._get_words(order, language).subject, places, language)
 
-    def _get_words(self, order: Order, language: str) -> Words:
+    def _get_words(self, order: Order, language: str) -> OrderWords:
         if (order.key, language) not in self._words:
             words = _read_words(order, self.alerts.get(order.key, order.alert), language)
             self._words[order.key, language] = words if self.names_shelters else replace(words, shelters=())
         return self._words[order.key, language]
 
 
-def _list_fallbacks(words: Words, places: str) -> list[list[str]]:
+def _list_fallbacks(words: OrderWords, places: str) -> list[list[str]]:
     """Leave out the hazard, then the shelter, then the street. The instruction is never left out."""
     first = words.instruction or words.subject
     return [[first, places, *(words.assembly or words.shelters[:1])], [first, places], [first]]
 
 
-def _name_places(order: Order, answer: Answer, homes: Sequence[Address], language: str) -> str:
+def _name_places(order: Order, answer: Ruling, homes: Sequence[Address], language: str) -> str:
     streets = _name_streets(homes) if answer.is_inside(order.key) else ""
     return streets or ", ".join(_list_places(order, homes, language))
 
@@ -130,10 +130,12 @@ def _shorten(places: Sequence[str], language: str) -> Sequence[str]:
     return [*places[:MAX_SHORT_STREETS], phrases.get_phrase("more_streets", language)]
 
 
-def _read_words(order: Order, alert: PublicAlert | None, language: str) -> Words:
+def _read_words(order: Order, alert: PublicAlert | None, language: str) -> OrderWords:
     leading = _list_leading_steps(order, language)
     if alert is None:
-        return Words(leading[0], _name_order(order, phrases.get_event_label(order.zone.hazard, language), language))
+        return OrderWords(
+            leading[0], _name_order(order, phrases.get_event_label(order.zone.hazard, language), language)
+        )
     stored = translations.complete(alert, language)
     text = display.build_alert_text(alert, stored)
     steps = [each for each in text.steps if each not in stored.get("general_steps", ())]
@@ -143,7 +145,7 @@ def _read_words(order: Order, alert: PublicAlert | None, language: str) -> Words
     shelters = [each for each in steps if each.startswith(phrases.format_shelter_step("", language))]
     assembly = [each for each in steps if each.startswith(phrases.format_assembly_step("", language))]
     headline = [text.headline] if translations.has_own_headline(alert) else []
-    return Words(
+    return OrderWords(
         instruction=instruction,
         subject=_name_order(order, text.event, language),
         shelters=shelters,

@@ -19,7 +19,7 @@ from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core.open_items import Words
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.open_items.enums import Rank
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 
 ANSWER_WITHIN = timedelta(minutes=15)
@@ -32,8 +32,8 @@ RELATED = (
 )
 
 
-def list_kinds() -> list[Kind]:
-    kind = Kind(
+def list_kinds() -> list[ItemKind]:
+    kind = ItemKind(
         name="transfer",
         label=gettext_lazy("Transfers to accept"),
         records=Transfer.objects.select_related(*RELATED),

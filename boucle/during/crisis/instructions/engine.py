@@ -36,7 +36,7 @@ class Order:
 
 
 @dataclass(frozen=True)
-class Answer:
+class Ruling:
     instruction: Instruction
     order: Order | None = None  # the gravest in force that surely holds the address
     possible: tuple[Order, ...] = ()  # the graver ones that may hold it, gravest first
@@ -57,7 +57,7 @@ class Answer:
         return self.verdicts.get(key, False)
 
 
-NO_ORDER = Answer(Instruction.NONE)
+NO_ORDER = Ruling(Instruction.NONE)
 
 
 class Orders:
@@ -70,7 +70,7 @@ class Orders:
         self.ended = [each for each in self.all if each.ended_at and each.ended_at > returns_since]
 
 
-def decide(address: Address, orders: Orders, dismissed: Collection[str] | None = None) -> Answer:
+def decide(address: Address, orders: Orders, dismissed: Collection[str] | None = None) -> Ruling:
     """`dismissed` is set once a member has said that they live outside. It has the keys of the orders of that time."""
     verdicts = _judge_each(address, orders, dismissed)
     if not verdicts:
@@ -80,7 +80,7 @@ def decide(address: Address, orders: Orders, dismissed: Collection[str] | None =
     possible = tuple(each for each in orders.in_force if each.key in verdicts and _rank(each) < limit)
     ends = [each for each in orders.ended if each.key in verdicts]
     ended = next((each for each in ends if verdicts[each.key]), ends[0] if ends else None)
-    return Answer(_name_instruction(order, possible), order, possible, ended, verdicts)
+    return Ruling(_name_instruction(order, possible), order, possible, ended, verdicts)
 
 
 def _judge_each(address: Address, orders: Orders, dismissed: Collection[str] | None) -> dict[str, Verdict]:

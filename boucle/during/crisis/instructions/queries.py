@@ -8,7 +8,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType, ZoneKind
 from boucle.during.crisis.instructions import areas, engine, responses
-from boucle.during.crisis.instructions.engine import Answer, Instruction, Order, Orders
+from boucle.during.crisis.instructions.engine import Instruction, Order, Orders, Ruling
 from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -79,7 +79,7 @@ def build_alert_order(alert: PublicAlert) -> Order:
     return Order(alert.uid.hex, Instruction.LEAVE, areas.build_alert_area(alert), started_at, alert=alert)
 
 
-def decide_case(case: Case, orders: Orders) -> Answer:
+def decide_case(case: Case, orders: Orders) -> Ruling:
     """A row that was linked to the case may have the address that puts it under an order to leave."""
     answer = engine.decide(case.location, orders, case.outside_of)
     if answer.instruction == Instruction.LEAVE or not case.is_evacuating:

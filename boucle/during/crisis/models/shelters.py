@@ -75,6 +75,7 @@ class Stay(Addressed):
     left_behind = models.PositiveSmallIntegerField(null=True, blank=True)  # people of the household who did not come
     phone = models.CharField(max_length=60, blank=True)
     address = models.CharField(max_length=200, blank=True)
+    pets = models.CharField(max_length=120, blank=True, default="", db_default="")  # as typed: "2 chiens, 1 chat"
     needs = models.TextField(blank=True)
     needs_met_at = models.DateTimeField(null=True, blank=True)
     arrived_at = models.DateTimeField()

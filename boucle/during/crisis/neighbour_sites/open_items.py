@@ -13,17 +13,17 @@ from boucle.during.crisis.neighbour_sites import queries
 from boucle.during.crisis.teams.stocks import match_in_play
 from boucle.foundation.core.open_items import Words
 from boucle.foundation.open_items.enums import Tab
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 
 MAX_UNDELIVERED = timedelta(minutes=2)  # after this delay, staff are told to phone the other site
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     undelivered = RequestStep.objects.filter(request=OuterRef("pk"), next_at__isnull=False)
     stuck_since = Subquery(undelivered.order_by("at").values("at")[:1])
     requests = ResourceRequest.objects.select_related("neighbour", "partner", "territory").defer("neighbour__datasets")
-    kind = Kind(
+    kind = ItemKind(
         name="resource_request",
         label=gettext_lazy("Requests and loans"),
         records=requests.annotate(stuck_since=stuck_since),

@@ -41,7 +41,7 @@ class Alarm(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Audience:
+class Screens:
     territory_ids: tuple[int, ...]
     exercise_id: int  # whose pages they are on, or 0
     language: str
@@ -58,7 +58,7 @@ class Audience:
 
 
 def build_snapshot(argument: str) -> dict[str, Any]:
-    audience = Audience.parse(argument)
+    audience = Screens.parse(argument)
     alarms = list_alarms(audience)
     if not alarms:
         return {"html": "", "keys": []}
@@ -67,7 +67,7 @@ def build_snapshot(argument: str) -> dict[str, Any]:
     return {"html": html, "keys": [f"{each.key}/{each.rank}" for each in shown]}
 
 
-def list_alarms(audience: Audience) -> list[Alarm]:
+def list_alarms(audience: Screens) -> list[Alarm]:
     """Return them with the last to arrive, or to need attention again, first.
 
     Any change gives an item a new id, even the worker's bookkeeping. That must not push a newer one off the screen.
@@ -79,7 +79,7 @@ def list_alarms(audience: Audience) -> list[Alarm]:
     return [alarm for _first_id, alarm in sorted(arrivals, reverse=True)]
 
 
-def list_on_page(audience: Audience, path: str) -> list[Item]:
+def list_on_page(audience: Screens, path: str) -> list[Item]:
     """Return the unopened emergencies that are dealt with on this page."""
     alarms = list_alarms(audience)
     if len(_paths) > MAX_REMEMBERED:
@@ -110,7 +110,7 @@ def _choose_shown(alarms: list[Alarm]) -> tuple[Alarm, ...]:
 
 
 @lru_cache(maxsize=64)
-def _render(audience: Audience, shown: tuple[Alarm, ...], count: int, minute: datetime) -> str:
+def _render(audience: Screens, shown: tuple[Alarm, ...], count: int, minute: datetime) -> str:
     """`minute` only renews the words, which may change while their item does not."""
     order = [each.pk for each in shown]
     stored = sorted(_load_items(ids=order), key=lambda item: order.index(item.pk))
@@ -123,7 +123,7 @@ def _render(audience: Audience, shown: tuple[Alarm, ...], count: int, minute: da
         return render_to_string("crisis/open_items/alarms.html", context)
 
 
-def _build_line(row: ranking.RankedItem, audience: Audience) -> dict[str, Any]:
+def _build_line(row: ranking.RankedItem, audience: Screens) -> dict[str, Any]:
     is_readable = row.stored.commune_id is None or _is_granted(audience, row.stored.territory_id)
     situation = row.stored.situation_id and fast_select.get_by_unique_field(Situation, "id", row.stored.situation_id)
     return {
@@ -136,7 +136,7 @@ def _build_line(row: ranking.RankedItem, audience: Audience) -> dict[str, Any]:
     }
 
 
-def _is_granted(audience: Audience, territory_id: int) -> bool:
+def _is_granted(audience: Screens, territory_id: int) -> bool:
     return worklist.select_granting(audience.territory_ids, GroupAccess.NAMES).filter(inside=territory_id).exists()
 
 

@@ -6,7 +6,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core.open_items import Words
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 
 
@@ -15,10 +15,10 @@ def select_mergeable(situation: Situation) -> QuerySet[Situation]:
     return others.filter(territory=situation.territory_id, nature=situation.nature)
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     running = Situation.objects.filter(closed_at=None)
     same = running.filter(territory=OuterRef("territory"), nature=OuterRef("nature"), name__iexact=OuterRef("name"))
-    kind = Kind(
+    kind = ItemKind(
         name="duplicate_crisis",
         label=gettext_lazy("Crises started twice"),
         records=Situation.objects.select_related("territory"),

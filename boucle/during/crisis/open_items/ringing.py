@@ -25,7 +25,7 @@ CanRing = Callable[[User], bool]
 
 
 @dataclass(frozen=True)
-class Audience:
+class Responders:
     users: list[User]
     is_with_author: bool  # the only member on duty raised the item, so nobody needs to be notified yet
 
@@ -54,18 +54,18 @@ def waits_in_rush(item: OpenItem, recent: Sequence[tuple[datetime, bool]], now: 
     return len(times) >= RUSH_COUNT and now - max(times) < RUSH_GAP
 
 
-def choose_audience(item: OpenItem, round_: int, duty: Duty, can_ring: CanRing) -> Audience:
+def choose_audience(item: OpenItem, round_: int, duty: Duty, can_ring: CanRing) -> Responders:
     on_call = duty.keep_on_duty(list(item.list_on_call()))
     due = duty.list_recipients(round_, wakes=item.wakes, on_call=on_call)
     authors = [user for user in due if user.pk == item.author_id]
     others = [user for user in due if user.pk != item.author_id]
     if authors and round_ == 1:  # they are awake and know, so nobody off duty is woken yet
-        return Audience(others, is_with_author=not others)
+        return Responders(others, is_with_author=not others)
     if item.wakes:
         others = add_nearest_phones(others, item, duty, can_ring)
     if is_author_reminded(item, others, can_ring):
         others += authors
-    return Audience(others, is_with_author=False)
+    return Responders(others, is_with_author=False)
 
 
 def add_nearest_phones(users: list[User], item: OpenItem, duty: Duty, can_ring: CanRing) -> list[User]:

@@ -17,7 +17,7 @@ from boucle.during.crisis.signals import queue
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.open_items import Words, if_past
 from boucle.foundation.open_items.enums import Tab
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine as tasks_engine
 from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
@@ -28,11 +28,11 @@ DEFAULT_TASK_DELAY = timedelta(hours=4)
 DANGER_ANSWER_DELAY = timedelta(minutes=5)
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     return [_declare_tasks(), _declare_late_actions(), _declare_log_entries()]
 
 
-def _declare_tasks() -> Kind:
+def _declare_tasks() -> ItemKind:
     signals = Signal.objects.filter(tasks=OuterRef("pk"))
     columns = name_columns(
         "territory situation created_at due_at is_refused",
@@ -42,7 +42,7 @@ def _declare_tasks() -> Kind:
         is_declared=Exists(signals.filter(queue.URGENT, is_guessed=False)),
         has_signal=Exists(signals),
     )
-    return Kind(
+    return ItemKind(
         name="task",
         label=gettext_lazy("Tasks"),
         records=Task.objects.select_related("owner").annotate(has_signal=Exists(signals)),
@@ -113,9 +113,9 @@ def _describe_task(task: Any) -> Words:
     )
 
 
-def _declare_late_actions() -> Kind:
+def _declare_late_actions() -> ItemKind:
     """Their owners get a daily reminder, so nobody is rung for them."""
-    return Kind(
+    return ItemKind(
         name="late_action",
         label=gettext_lazy("Overdue actions"),
         records=Task.objects.select_related("origin", "owner"),
@@ -139,10 +139,10 @@ def _build_late_action(task: Any) -> Facts:
     return Facts(territory_id=task.territory, since=task.created_at, due_at=task.due_at, opens_at=opens_at)
 
 
-def _declare_log_entries() -> Kind:
+def _declare_log_entries() -> ItemKind:
     awaits_something = Q(kind__in=OPEN_ENTRY_KINDS) | Q(is_danger_asked=True)
     is_settled = Exists(LogEntry.objects.filter(settles=OuterRef("pk"), strike=None))
-    return Kind(
+    return ItemKind(
         name="log_entry",
         label=gettext_lazy("Open decisions, promises and questions"),
         records=LogEntry.objects.all(),

@@ -9,7 +9,7 @@ from typing import TypeGuard
 from boucle.during.crisis.alerts import banner, public_map, public_orders
 from boucle.during.crisis.alerts.banner import Announcement
 from boucle.during.crisis.alerts.display import LocalizedAlert
-from boucle.during.crisis.alerts.public_orders import LocalizedOrder, Order
+from boucle.during.crisis.alerts.public_orders import LocalizedOrder, PublicOrder
 from boucle.during.crisis.alerts.queries import select_orders_in_force
 from boucle.during.crisis.enums import ORDER_KINDS, ZoneKind
 from boucle.during.crisis.instructions import areas, engine
@@ -37,7 +37,7 @@ class Verdict(StrEnum):
 
 
 @dataclass(frozen=True)
-class Answer:
+class AddressCheck:
     verdict: Verdict
     home: Address
     place: Territory  # its commune, or the page's group if that is unknown
@@ -82,7 +82,7 @@ class Answer:
         return self.verdict == Verdict.LEAVE or any(each.is_evacuation for each in self.doubtful)
 
 
-def check_address(territory: Territory, address: str, chosen: str = "") -> Answer:
+def check_address(territory: Territory, address: str, chosen: str = "") -> AddressCheck:
     """Return what the occupants of an address must do. Only a sure address is told that no order holds it."""
     own_reader = reader.Reader(territory)
     home = own_reader.read(text.clean_line(address[:MAX_LENGTH]))
@@ -93,21 +93,25 @@ def check_address(territory: Territory, address: str, chosen: str = "") -> Answe
     return replace(answer, suggestions=list(suggestions)) if home.is_doubtful else answer
 
 
-def check_caller(situation: Situation, address: str) -> Answer:
+def check_caller(situation: Situation, address: str) -> AddressCheck:
     """Give staff the public verdict on an address, without a shelter. In an exercise, only its own orders count."""
     home = reader.read_address(address, situation.territory)
     place = reader.find_commune(home, situation.territory)
     if situation.nature in PUBLIC_NATURES:
         return _judge(home, place, banner.list_orders(place), banner.list_banner_alerts(place))
-    return _judge(home, place, [Order(zone, None) for zone in select_orders_in_force(situation, *ORDER_KINDS)], [])
+    return _judge(
+        home, place, [PublicOrder(zone, None) for zone in select_orders_in_force(situation, *ORDER_KINDS)], []
+    )
 
 
-def find_order(home: Address, place: Territory) -> Answer:
+def find_order(home: Address, place: Territory) -> AddressCheck:
     answer = _judge(home, place, banner.list_orders(place), banner.list_banner_alerts(place))
     return _add_shelter(answer) if answer.may_have_to_leave else answer
 
 
-def _judge(home: Address, place: Territory, orders: Sequence[Order], shown: Sequence[Announcement]) -> Answer:
+def _judge(
+    home: Address, place: Territory, orders: Sequence[PublicOrder], shown: Sequence[Announcement]
+) -> AddressCheck:
     """Show the household's answer, then the alerts that order nothing. One that says to stay spares those who leave."""
     announced = _index_announcements(orders, shown)
     rules = [*(each.rule for each in orders), *map(instructions_queries.build_alert_order, _list_without_zone(shown))]
@@ -117,8 +121,8 @@ def _judge(home: Address, place: Territory, orders: Sequence[Order], shown: Sequ
     verdicts = [(each, areas.build_alert_area(each.alert).contains(home)) for each in shown if _orders_nothing(each)]
     alerts = [each for each, verdict in verdicts if verdict]
     if decided.instruction == Instruction.LEAVE:
-        return Answer(Verdict.LEAVE, home, place, [*own, *(each for each in alerts if not each.says_to_stay)])
-    answer = Answer(
+        return AddressCheck(Verdict.LEAVE, home, place, [*own, *(each for each in alerts if not each.says_to_stay)])
+    answer = AddressCheck(
         Verdict.UNKNOWN,
         home,
         place,
@@ -135,7 +139,7 @@ def _judge(home: Address, place: Territory, orders: Sequence[Order], shown: Sequ
     return replace(answer, verdict=verdict, ended=ended)
 
 
-def _index_announcements(orders: Sequence[Order], shown: Sequence[Announcement]) -> dict[str, Announcement]:
+def _index_announcements(orders: Sequence[PublicOrder], shown: Sequence[Announcement]) -> dict[str, Announcement]:
     """A group's order may reach a house of a commune whose pages do not show it, if its border is not known."""
     found: dict[str, Announcement] = {each.rule.key: LocalizedOrder((each,), each.alert) for each in orders}
     for each in shown:
@@ -159,7 +163,7 @@ def _is_order(announcement: Announcement) -> bool:
     return isinstance(announcement, LocalizedOrder) or announcement.is_evacuation
 
 
-def _add_shelter(answer: Answer) -> Answer:
+def _add_shelter(answer: AddressCheck) -> AddressCheck:
     """Choose the nearest shelter that has room, outside every order and, if possible, the hazard's zone."""
     home = answer.home
     place = answer.place

@@ -6,7 +6,7 @@ from functools import cached_property
 from django.db.models import Min, Q, QuerySet
 
 from boucle.during.cases import queries
-from boucle.during.cases.enums import Instruction
+from boucle.during.cases.enums import CaseInstruction
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.instructions import engine
@@ -76,7 +76,7 @@ class EvacuatedZones:
 
     @cached_property
     def own(self) -> list[Order]:
-        leaving = (each for each in self.orders.in_force if each.instruction == Instruction.LEAVE.value)
+        leaving = (each for each in self.orders.in_force if each.instruction == CaseInstruction.LEAVE.value)
         return sorted(
             (each for each in leaving if each.zone.room_id == self.situation.pk), key=lambda each: each.zone.pk
         )
@@ -102,7 +102,7 @@ class EvacuatedZones:
         possible = None if sure or case.is_evacuating else self.find_possible(case)
         if zone := sure or possible:
             case.zone = zone
-            case.instruction = Instruction.LEAVE
+            case.instruction = CaseInstruction.LEAVE
             case.is_unlocated = sure is None
             self.doors.assign(case)
 

@@ -17,7 +17,7 @@ from boucle.during.crisis.alerts.engine.own_messages import OwnMessage
 from boucle.during.crisis.alerts.queries import find_order_alert, get_zone, says_to_stay
 from boucle.during.crisis.alerts.wording import Wording
 from boucle.during.crisis.instructions import queries as instructions_queries
-from boucle.during.crisis.instructions.engine import NO_ORDER, Answer, Instruction
+from boucle.during.crisis.instructions.engine import NO_ORDER, Instruction, Ruling
 from boucle.during.crisis.models import AlertCall, AlertSubscriber, PublicAlert, Shelter, Stay
 from boucle.during.crisis.orders import destinations
 from boucle.during.crisis.people.queries import select_alert_calls
@@ -126,7 +126,7 @@ def _list_languages(situation: Situation, case: Case, calls: list[AlertCall]) ->
 
 
 def _write_answer(
-    case: Case, answer: Answer, languages: list[str], *, names_shelters: bool = False
+    case: Case, answer: Ruling, languages: list[str], *, names_shelters: bool = False
 ) -> list[OwnMessage]:
     spoken_of = answer.orders or tuple(filter(None, [answer.ended]))
     alerts = {each.key: find_order_alert(each.zone) for each in spoken_of if each.zone}

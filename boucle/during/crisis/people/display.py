@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.during.cases import engine, queries, tally
-from boucle.during.cases.enums import CaseKind, CaseState, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseInstruction, CaseKind, CaseState, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.foundation.core import clock
 
@@ -185,9 +185,9 @@ def get_label(outcome: str) -> str:
 def list_outcomes(case: Case) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
     """Return the (value, label) of the usual outcomes, then those of the other statuses."""
     by_order: dict[str, tuple[str, ...]] = {
-        Instruction.LEAVE: EVACUATION_OUTCOMES,
-        Instruction.CHECK: CHECK_OUTCOMES,
-        Instruction.RETURN: RETURN_OUTCOMES,
+        CaseInstruction.LEAVE: EVACUATION_OUTCOMES,
+        CaseInstruction.CHECK: CHECK_OUTCOMES,
+        CaseInstruction.RETURN: RETURN_OUTCOMES,
     }
     usual = by_order.get(case.instruction, ALERT_OUTCOMES if case.origin == "subscriber" else ROUND_OUTCOMES)
     if case.is_displaced and case.is_lifted:

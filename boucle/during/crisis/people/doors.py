@@ -13,7 +13,7 @@ from django.db.models.functions import Coalesce
 from django.utils.text import Truncator
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.enums import CaseKind, CaseOrigin, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseInstruction, CaseKind, CaseOrigin, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message
@@ -117,11 +117,11 @@ class Door:
 
     @property
     def usual_marks(self) -> list[tuple[str, str]]:
-        return self._label(CHECK_MARKS if self._instruction == Instruction.CHECK else USUAL_MARKS)
+        return self._label(CHECK_MARKS if self._instruction == CaseInstruction.CHECK else USUAL_MARKS)
 
     @property
     def rare_marks(self) -> list[tuple[str, str]]:
-        return self._label(RARE_CHECK_MARKS if self._instruction == Instruction.CHECK else RARE_MARKS)
+        return self._label(RARE_CHECK_MARKS if self._instruction == CaseInstruction.CHECK else RARE_MARKS)
 
     @property
     def _instruction(self) -> str:

@@ -11,14 +11,14 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.enums import MUST_BE_FOUND, CaseKind, CaseOrigin, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import MUST_BE_FOUND, CaseInstruction, CaseKind, CaseOrigin, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Message, Zone
 from boucle.foundation.core import phones
 from boucle.foundation.core.open_items import Person, Words
 from boucle.foundation.open_items.enums import Part, Rank, Tab
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 
 MAX_IDLE = timedelta(minutes=30)  # of an evacuation in which nobody is marked
@@ -29,7 +29,7 @@ AUTHOR_DELAY = timedelta(minutes=5)  # left to staff to say whether their own no
 MAX_TITLE = 200
 IS_WAITING = Q(merged_into=None) & (
     Q(instruction__in=MUST_BE_FOUND, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
-    | Q(queries.IS_TO_NOTIFY, instruction=Instruction.RETURN)
+    | Q(queries.IS_TO_NOTIFY, instruction=CaseInstruction.RETURN)
 )
 NEXT_STEPS: dict[str, Any] = {
     CaseStatus.HELP: gettext_lazy("send help"),
@@ -39,15 +39,15 @@ NEXT_STEPS: dict[str, Any] = {
 }
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     return [_declare_cases(), _declare_notes(), _declare_questions(), _declare_evacuations()]
 
 
-def _declare_cases() -> Kind:
+def _declare_cases() -> ItemKind:
     is_followed = Q(situation__closed_at=None) | Q(status__in=engine.EMERGENCIES)
     group = Case.objects.filter(Q(pk=OuterRef(OuterRef("pk"))) | Q(merged_into=OuterRef(OuterRef("pk"))))
     latest = StatusUpdate.objects.filter(case__in=group, status=OuterRef("status"), at=OuterRef("status_at"))
-    return Kind(
+    return ItemKind(
         name="party",
         label=gettext_lazy("Households and sites in difficulty"),
         records=Case.objects.select_related("situation__territory", "taken_by"),
@@ -91,7 +91,7 @@ def _build_case(case: Any) -> Facts:
     may_wait = case.status == CaseStatus.TRANSPORT and case.may_wait and not case.instruction
     is_urgent = case.status in engine.EMERGENCIES and not may_wait
     is_due_at_once = is_urgent and not case.taken_until
-    defies_order = case.status == CaseStatus.REFUSES and case.instruction == Instruction.LEAVE
+    defies_order = case.status == CaseStatus.REFUSES and case.instruction == CaseInstruction.LEAVE
     since = case.first_at or case.status_at
     delay = REFUSAL_DELAY if case.status == CaseStatus.REFUSES else LIFT_DELAY
     due_at = case.status_at if is_due_at_once else case.taken_until or case.status_at + delay
@@ -165,9 +165,9 @@ def _join_title(*parts: str) -> str:
     return " · ".join(filter(None, parts))
 
 
-def _declare_notes() -> Kind:
+def _declare_notes() -> ItemKind:
     is_followed = Q(case__situation__closed_at=None) | Q(is_flagged=True) | Q(at__gt=F("case__situation__closed_at"))
-    return Kind(
+    return ItemKind(
         name="case_note",
         label=gettext_lazy("Notes to read"),
         records=StatusUpdate.objects.select_related("case"),
@@ -218,11 +218,11 @@ def _describe_note(note: StatusUpdate) -> Words:
     )
 
 
-def _declare_questions() -> Kind:
+def _declare_questions() -> ItemKind:
     """An alarming SMS is left out, because its urgent signal asks the same question."""
     is_doubtful = Q(similar_to__isnull=False, origin=CaseOrigin.SMS, size=0, merged_into=None)
     asked = Message.objects.filter(case=OuterRef("pk"))
-    return Kind(
+    return ItemKind(
         name="shared_phone",
         label=gettext_lazy("SMS from a shared phone"),
         records=Case.objects.annotate(signal_id=Subquery(asked.values("signal")[:1])),
@@ -244,13 +244,13 @@ def _declare_questions() -> Kind:
     )
 
 
-def _declare_evacuations() -> Kind:
+def _declare_evacuations() -> ItemKind:
     cases = Case.objects.filter(zone=OuterRef("pk"), continued_as=None)
     latest = {
         name: Subquery(cases.filter(**{f"{name}__isnull": False}).order_by(f"-{name}").values(name)[:1])
         for name in ("status_at", "tried_at")
     }
-    return Kind(
+    return ItemKind(
         name="evacuation",
         label=gettext_lazy("Evacuations and returns under way"),
         records=Zone.objects.all(),
@@ -271,7 +271,7 @@ def _build_evacuation(zone: Any) -> Facts:
 
 def _describe_evacuation(zone: Zone) -> Words:
     waiting = zone.cases.filter(IS_WAITING, continued_as=None)
-    found = waiting.aggregate(all=Count("pk"), unfound=Count("pk", filter=Q(instruction=Instruction.CHECK)))
+    found = waiting.aggregate(all=Count("pk"), unfound=Count("pk", filter=Q(instruction=CaseInstruction.CHECK)))
     to_check = found["unfound"] if zone.ended_at else found["all"]
     if to_check:
         status = _("people and doors still to check: %(count)d") % {"count": to_check}

@@ -99,6 +99,12 @@ class HouseholdForm(AddressForm, CountryPhoneForm, PickForm):
         required=False,
         widget=forms.TextInput(attrs=NO_AUTOCOMPLETE),
     )
+    pets = LineField(
+        label=gettext_lazy("Pets"),
+        max_length=120,
+        required=False,
+        widget=forms.TextInput(attrs={**NO_AUTOCOMPLETE, "placeholder": gettext_lazy("2 dogs, 1 cat")}),
+    )
     needs = TextField(
         label=gettext_lazy("Needs: medicines, baby, animal, missing relative"),
         max_length=MAX_NOTE_LENGTH,
@@ -113,9 +119,14 @@ class HouseholdForm(AddressForm, CountryPhoneForm, PickForm):
 
     def build_draft(self) -> HouseholdDraft:
         data = {each.name: self.cleaned_data[each.name] for each in fields(HouseholdDraft)}
+        data |= {name: self.initial[name] for name in data if self._is_left_out(name)}
         number = phones.to_e164(data["phone"], self.phone_country) if len(phones.split(data["phone"])) == 1 else ""
         display = phones.format_for_display(number, self.phone_country) if number else data["phone"]
         return HouseholdDraft(**{**data, "phone": display})
+
+    def _is_left_out(self, name: str) -> bool:
+        """A page that was opened before an upgrade lacks the new fields, and its correction must not empty them."""
+        return name in self.fields and name in self.initial and name not in self.data
 
 
 class PaperForm(AddressForm, CountryPhoneForm):

@@ -14,20 +14,20 @@ from boucle.during.crisis.shelters import use
 from boucle.during.crisis.shelters.queries import HAS_UNMET_NEEDS, IS_IN_USE, format_occupancy
 from boucle.foundation.core.open_items import Words, if_past
 from boucle.foundation.open_items.enums import Tab
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 
 NEED_DEADLINE = timedelta(minutes=30)
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     return [_declare_shelters(), _declare_needs()]
 
 
-def _declare_shelters() -> Kind:
+def _declare_shelters() -> ItemKind:
     needy = Stay.objects.filter(HAS_UNMET_NEEDS, shelter=OuterRef("pk"))
     doubtful = Stay.objects.filter(shelter=OuterRef("pk"), is_superseded=False, case__similar_to__isnull=False)
-    return Kind(
+    return ItemKind(
         name="shelter",
         label=gettext_lazy("Shelters in use"),
         records=Shelter.objects.annotate(has_needs=Exists(needy), has_doubts=Exists(doubtful), **_name_use_columns()),
@@ -89,8 +89,8 @@ def _describe_shelter(shelter: Any) -> Words:
     )
 
 
-def _declare_needs() -> Kind:
-    return Kind(
+def _declare_needs() -> ItemKind:
+    return ItemKind(
         name="shelter_need",
         label=gettext_lazy("Needs noted in shelters"),
         records=Stay.objects.select_related("shelter"),

@@ -23,7 +23,7 @@ from boucle.before.town.models import Refuge
 from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine import matching
-from boucle.during.cases.enums import CaseKind, CaseOrigin, Instruction
+from boucle.during.cases.enums import CaseInstruction, CaseKind, CaseOrigin
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Room, Shelter, Stay, Zone
 from boucle.during.crisis.queries import is_exercise
@@ -179,7 +179,7 @@ def _match_confined() -> Exists:
 def match_evacuated() -> Exists:
     key = Concat(Value("shelter:"), Cast(OuterRef("pk"), CharField()))
     running = Situation.objects.filter(closed_at=None)
-    return Exists(Case.objects.filter(situation__in=running, key=key, instruction=Instruction.LEAVE))
+    return Exists(Case.objects.filter(situation__in=running, key=key, instruction=CaseInstruction.LEAVE))
 
 
 def list_unopened_refuges(room: Room) -> list[Refuge]:
@@ -273,7 +273,7 @@ def select_offered(situation: Situation, *, is_by_link: bool) -> QuerySet[Case]:
     offered = offered.exclude(name="", phones="", address="")
     if not is_by_link:
         return offered
-    is_expected = Q(instruction=Instruction.LEAVE) | Q(status__in=(*engine.GRAVE, *engine.OUT)) | is_part
+    is_expected = Q(instruction=CaseInstruction.LEAVE) | Q(status__in=(*engine.GRAVE, *engine.OUT)) | is_part
     return offered.filter(is_expected).exclude(status__in=engine.CASUALTIES).exclude(name="")
 
 

@@ -19,7 +19,7 @@ from boucle.foundation.core.open_items import Person, Words
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.open_items.enums import Part, Rank, Tab
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
@@ -28,7 +28,7 @@ from boucle.foundation.territories.enums import Level
 MAX_TITLE = 200
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     is_followed = Q(room__situation__closed_at=None) | Q(attention_at__isnull=False)
     tasks = Task.objects.filter(signals=OuterRef("pk"))
     given = tasks.open().filter(is_refused=False)
@@ -43,7 +43,7 @@ def list_kinds() -> list[Kind]:
         **{f"sender_{name}": Subquery(senders.values(f"contact__{name}")[:1]) for name in ("id", "name", "phone")},
         **{f"unread_{name}": Subquery(unread.values(name)[:1]) for name in ("text", "place", "origin")},
     )
-    kind = Kind(
+    kind = ItemKind(
         name="signal",
         label=gettext_lazy("Signals"),
         records=signals,

@@ -11,13 +11,13 @@ from django.utils.translation import gettext_lazy
 from boucle.during.crisis.models import Commitment, Resource
 from boucle.foundation.core.open_items import Words
 from boucle.foundation.open_items.enums import Tab
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 
 SAME_THING = ("resource", "resource__means", "resource__reserve")
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     is_same_means = Q(resource__means=OuterRef("resource__means"))
     is_same_reserve = Q(resource__reserve=OuterRef("resource__reserve"))
     owner = Coalesce(OuterRef("resource__room"), 0, output_field=BigIntegerField())
@@ -25,7 +25,7 @@ def list_kinds() -> list[Kind]:
     current = Commitment.objects.alias(owner=Coalesce("resource__room", 0, output_field=BigIntegerField()))
     same = current.filter(Q(resource=OuterRef("resource")) | is_planned_twin, released_at=None)
     excess = Subquery(same.order_by().values(total=Func("quantity", function="SUM"))) - F("resource__quantity")
-    kind = Kind(
+    kind = ItemKind(
         name="commitment",
         label=gettext_lazy("Committed resources"),
         records=Commitment.objects.select_related("resource").annotate(excess=excess),

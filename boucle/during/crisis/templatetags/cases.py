@@ -33,7 +33,7 @@ MAX_PEOPLE = 20
 
 
 @dataclass(frozen=True)
-class Person:
+class Concerned:
     row: Row
     room_id: int
     candidates: list[Row]  # who they may be
@@ -41,7 +41,7 @@ class Person:
 
 
 @register.simple_tag(takes_context=True)
-def list_people(context: template.Context, item: Signal | Need) -> list[Person]:
+def list_people(context: template.Context, item: Signal | Need) -> list[Concerned]:
     """Return the item's cases, for a member who may read the list of people. The reading is logged."""
     user = context["request"].user
     rows = list(signals_queries.select_rows(item) if isinstance(item, Signal) else Case.objects.filter(needs=item))
@@ -53,7 +53,7 @@ def list_people(context: template.Context, item: Signal | Need) -> list[Person]:
     roots = Case.objects.filter(pk__in=[row.root_id for row in rows])
     own = {row.root_id for row in rows if row.origin in MENTIONS}
     people = [
-        Person(
+        Concerned(
             row=Row(case),
             room_id=situation.pk,
             candidates=list(map(Row, _list_candidates(case, situation))),
@@ -96,7 +96,7 @@ def _list_candidates(case: Case, situation: Situation) -> list[Case]:
 
 
 @register.inclusion_tag("crisis/people/outcomes.html", takes_context=True)
-def outcome_fields(context: template.Context, people: list[Person], may_dismiss: bool = False) -> dict[str, Any]:
+def outcome_fields(context: template.Context, people: list[Concerned], may_dismiss: bool = False) -> dict[str, Any]:
     """Ask how each person is. The answers of a refused form are shown again."""
     questions: list[tuple[str, list[str], OutcomeForm]] = []
     for row in (person.row for person in people):

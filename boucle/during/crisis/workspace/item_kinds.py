@@ -14,7 +14,7 @@ from boucle.during.crisis.teams import open_items
 from boucle.during.initiatives.queries import open_items as initiatives
 from boucle.during.mutual_aid.calls import open_items as calls
 from boucle.during.mutual_aid.queries import open_items as mutual_aid
-from boucle.foundation.open_items.registry import Kind
+from boucle.foundation.open_items.registry import ItemKind
 
 MODULES = (
     *(
@@ -33,5 +33,5 @@ MODULES = (
 )
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     return [kind for module in MODULES for kind in module.list_kinds()]

@@ -12,13 +12,13 @@ from boucle.during.initiatives.models import Report
 from boucle.foundation.core.open_items import Words
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.open_items.enums import Rank
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 
 REFERENTS_DELAY = timedelta(hours=48)
 
 
-def list_kinds() -> list[Kind]:
-    kind = Kind(
+def list_kinds() -> list[ItemKind]:
+    kind = ItemKind(
         name="fiche_report",
         label=gettext_lazy("Urgent messages about a listing"),
         records=Report.objects.select_related("contribution"),
@@ -42,7 +42,7 @@ def list_kinds() -> list[Kind]:
     return [kind, _build_late_kind(kind)]
 
 
-def _build_late_kind(kind: Kind) -> Kind:
+def _build_late_kind(kind: ItemKind) -> ItemKind:
     return replace(
         kind,
         name="fiche_problem",

@@ -100,7 +100,7 @@ def add_callees(*, campaign: Campaign, people: Iterable[RegisteredPerson]) -> No
     ]
     if situation := campaign.open_situation:
         prefetch_related_objects(new, "contact")
-        for callee, case in zip(callees, in_crisis.list_people(situation=situation, people=new), strict=True):
+        for callee, case in zip(callees, in_crisis.add_people(situation=situation, people=new), strict=True):
             callee.case = case
     Callee.objects.bulk_create(callees)
     in_crisis.hand_to_cases(Callee.objects.filter(OPEN_CALLEE))

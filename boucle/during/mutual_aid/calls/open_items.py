@@ -16,20 +16,20 @@ from boucle.during.mutual_aid.models import CallAttempt, Callee, Campaign
 from boucle.during.mutual_aid.queries import callees
 from boucle.foundation.core.open_items import Person, Words
 from boucle.foundation.open_items.enums import Rank, Tab
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 
 MAX_CAMPAIGN_IDLE = timedelta(hours=2)
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     return [_declare_calls(), _declare_idle_campaigns()]
 
 
-def _declare_calls() -> Kind:
+def _declare_calls() -> ItemKind:
     # A person who is in several campaigns has only one item, which the crisis of each campaign shows.
     others = Callee.objects.filter(callees.OPEN_CALLEE, contact=OuterRef("contact")).exclude(pk=OuterRef("pk"))
-    return Kind(
+    return ItemKind(
         name="welfare_call",
         label=gettext_lazy("Vulnerable people to reach"),
         records=callees.select_callees().select_related("contact"),
@@ -92,12 +92,12 @@ def _describe_call(callee: Callee) -> Words:
     )
 
 
-def _declare_idle_campaigns() -> Kind:
+def _declare_idle_campaigns() -> ItemKind:
     due = Callee.objects.filter(callees.TO_CALL, campaign=OuterRef("pk")).annotate(at=callees.DUE_AT).order_by("at")
     attempts = CallAttempt.objects.filter(callee__campaign=OuterRef("pk"))
     updates = StatusUpdate.objects.filter(case__callees__campaign=OuterRef("pk"), source=StatusSource.CALL)
     latest = [Coalesce(Subquery(each.order_by("-at").values("at")[:1]), "created_at") for each in (attempts, updates)]
-    return Kind(
+    return ItemKind(
         name="idle_campaign",
         label=gettext_lazy("Interrupted call campaigns"),
         records=Campaign.objects.all(),

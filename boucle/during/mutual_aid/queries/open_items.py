@@ -28,14 +28,14 @@ from boucle.foundation.lifecycle.enums import Origin
 from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.messages.models import MAX_PENDING, OutgoingEmail
 from boucle.foundation.open_items.enums import Part, Rank, Tab
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.sms.models import OutgoingSms
 
 SAME_ENTRY = timedelta(seconds=2)  # an alarm this close to a request's creation came with it
 MAX_TITLE = 120
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     return [_declare_needs(), _declare_reports(), _declare_notes(), _declare_callbacks()]
 
 
@@ -43,10 +43,10 @@ def _locate(path: str) -> dict[str, str]:
     return {"territory": f"{path}contribution__territory", "situation": f"{path}contribution__situation"}
 
 
-def _declare_needs() -> Kind:
+def _declare_needs() -> ItemKind:
     typed = Transition.objects.filter(contribution=OuterRef("pk"), number=1, contribution__origin=Origin.STAFF)
     typist = typed.filter(at__gte=OuterRef("attention_at") - SAME_ENTRY).values("actor")
-    return Kind(
+    return ItemKind(
         name="need",
         label=gettext_lazy("Requests for help"),
         records=needs.annotate_warnings(Need.objects.select_related("contribution", "owner")),
@@ -168,8 +168,8 @@ def list_followed(referent: User) -> list[Words]:
     return [_describe(need, _format_need_status(need)) for need in followed]
 
 
-def _declare_reports() -> Kind:
-    return Kind(
+def _declare_reports() -> ItemKind:
+    return ItemKind(
         name="match_report",
         label=gettext_lazy("Problems reported between neighbours"),
         records=Match.objects.select_related("need__contribution", "need__owner"),
@@ -198,10 +198,10 @@ def _build_report(match: Any) -> Facts:
     )
 
 
-def _declare_notes() -> Kind:
+def _declare_notes() -> ItemKind:
     """Each match gives one item, for the message that must be read soonest."""
     unread = Note.objects.filter(match=OuterRef("match"), review_by__isnull=False).order_by("review_by", "pk")
-    return Kind(
+    return ItemKind(
         name="note",
         label=gettext_lazy("Unread messages between neighbours"),
         records=Note.objects.select_related("match__need__contribution", "match__need__owner"),
@@ -225,11 +225,11 @@ def _declare_notes() -> Kind:
     )
 
 
-def _declare_callbacks() -> Kind:
+def _declare_callbacks() -> ItemKind:
     """One call delivers all the messages for one person about one need. Each safety warning is a separate item."""
     news = Notification.objects.filter(callbacks.IS_UNDELIVERED).exclude(event=Event.PAUSED)
     earlier = news.filter(need=OuterRef("need"), contact=OuterRef("contact"), pk__lt=OuterRef("pk"))
-    return Kind(
+    return ItemKind(
         name="callback",
         label=gettext_lazy("Callbacks to make"),
         records=Notification.objects.select_related("need__contribution", "need__owner", "contact"),

@@ -12,12 +12,12 @@ from django.conf import settings
 from django.utils.translation import gettext_lazy as _
 from rdflib import DCAT, DCTERMS, FOAF, RDF, SKOS, BNode, Graph, Literal, Namespace, URIRef
 
+from boucle.commons.opendata.datasets.engine import Dataset, Summary
+from boucle.commons.opendata.datasets.shared import build_url
 from boucle.foundation.core.languages import get_country, name_licence_lazy, use_language
 from boucle.foundation.territories.models import Territory
-from boucle.site.catalogue.engine import Dataset, Summary
 from boucle.site.catalogue.exports import files
 from boucle.site.catalogue.queries import datasets
-from boucle.site.catalogue.queries.shared import build_url
 
 # A dataset's identifier is derived from this UUID, the territory's code and the dataset's key. Never change any of
 # them: portals would list the dataset twice.

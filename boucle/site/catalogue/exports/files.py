@@ -7,10 +7,10 @@ from typing import Any
 
 import orjson
 
+from boucle.commons.opendata.datasets import engine
+from boucle.commons.opendata.datasets.engine import Dataset, Row, Summary
 from boucle.commons.opendata.exports.geojson import ORJSON_OPTIONS
 from boucle.foundation.core import csv_writer, xlsx_writer
-from boucle.site.catalogue import engine
-from boucle.site.catalogue.engine import Dataset, Row, Summary
 
 ITEMS_PER_CHUNK = 100
 MAX_XLSX_ROWS = 20_000  # a workbook must be fully built before it is sent, which takes about 5 s at this size

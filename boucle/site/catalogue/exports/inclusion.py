@@ -9,11 +9,11 @@ from typing import Any
 
 from django.utils import timezone
 
+from boucle.commons.opendata.datasets.engine import Selection
 from boucle.during.initiatives.enums import Side
 from boucle.foundation.core.languages import get_country
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
-from boucle.site.catalogue.engine import Selection
 from boucle.site.catalogue.queries import contributions
 
 MIN_NAME_LENGTH, MAX_NAME_LENGTH, MIN_DESCRIPTION_LENGTH = 3, 150, 5

@@ -7,8 +7,8 @@ from datetime import UTC, date, datetime, time
 from django import forms
 from django.utils.translation import gettext as _
 
+from boucle.commons.opendata.datasets.engine import Period, Position
 from boucle.foundation.core.tiles import Box
-from boucle.site.catalogue.engine import Period, Position
 
 DEFAULT_LIMIT, MAX_LIMIT = 100, 1000
 POSITION = re.compile(r"[0-9]{1,18}(\.[0-9]{1,18})?")

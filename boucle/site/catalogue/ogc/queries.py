@@ -4,10 +4,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from boucle.commons.opendata.datasets import engine
+from boucle.commons.opendata.datasets.engine import Dataset, Layer, Period, Row, Selection
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
-from boucle.site.catalogue import engine
-from boucle.site.catalogue.engine import Dataset, Layer, Period, Row, Selection
 from boucle.site.catalogue.queries import datasets
 
 

@@ -12,12 +12,12 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from boucle.commons.opendata.datasets.engine import Selection
 from boucle.commons.opendata.exports.json_page import encode_json
 from boucle.foundation.core import clock, page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
-from boucle.site.catalogue.engine import Selection
 from boucle.site.catalogue.exports import files
 from boucle.site.catalogue.ogc import exports, forms, queries
 from boucle.site.catalogue.ogc.exports import GEOJSON, JSON, OPENAPI

@@ -7,6 +7,8 @@ import shapely
 from django.db.models import Max, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
+from boucle.commons.opendata.datasets import engine, shared
+from boucle.commons.opendata.datasets.engine import Field, Row, Selection, Summary
 from boucle.during.crisis.enums import Topic, ZoneKind
 from boucle.during.crisis.geometry import shapes
 from boucle.during.crisis.models import Notice, Zone
@@ -14,9 +16,6 @@ from boucle.during.crisis.signals.notices import queries as notices_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_within
-from boucle.site.catalogue import engine
-from boucle.site.catalogue.engine import Field, Row, Selection, Summary
-from boucle.site.catalogue.queries import contributions, shared
 
 ORDERS_START = 10**12  # rows are paged by one number, and orders follow the notices
 FIELDS = (
@@ -34,7 +33,7 @@ FIELDS = (
 
 
 def _select_notices(territory: Territory) -> QuerySet[Notice]:
-    public = Notice.objects.filter(contribution__in=contributions.select_public("notice", territory), is_denial=False)
+    public = Notice.objects.filter(contribution__in=shared.select_public("notice", territory), is_denial=False)
     return public.filter(Q(topic=Topic.ROAD) | Q(zone__isnull=False))
 
 

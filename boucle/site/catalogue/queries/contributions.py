@@ -7,8 +7,10 @@ from collections.abc import Iterator
 from datetime import timedelta
 from uuid import UUID
 
-from django.db.models import Count, Min, QuerySet
+from django.db.models import Count, Min
 
+from boucle.commons.opendata.datasets import shared
+from boucle.commons.opendata.datasets.engine import Field, Position, Row, Selection, Summary
 from boucle.commons.opendata.exports import columns
 from boucle.commons.opendata.queries import records
 from boucle.commons.search.enums import Sort
@@ -19,11 +21,9 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.tiles import Box
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.models import Contribution, Transition
-from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.lifecycle.models import Transition
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import cache_by_revision, match_within
-from boucle.site.catalogue.engine import Field, Position, Row, Selection, Summary
+from boucle.foundation.territories.queries import cache_by_revision
 
 BOX_MARGIN = 0.0001  # degrees; the index is only accurate to about 2 m
 LAST_INSTANT_OF_DAY = timedelta(days=1, microseconds=-1)
@@ -74,7 +74,7 @@ def _read_index(search_filter: Filter, selection: Selection) -> Iterator[Row]:
 
 def _find_ids(kind: str, territory: Territory, identifier: str) -> list[int]:
     try:
-        return list(select_public(kind, territory).filter(uid=UUID(identifier)).values_list("pk", flat=True))
+        return list(shared.select_public(kind, territory).filter(uid=UUID(identifier)).values_list("pk", flat=True))
     except ValueError:
         return []
 
@@ -88,19 +88,13 @@ def _load_rows(search_filter: Filter, positions: dict[int, Position]) -> Iterato
         yield Row(positions[record.pk], values, period)
 
 
-def select_public(kind: str, territory: Territory) -> QuerySet[Contribution]:
-    """Select the contributions that are or have been public."""
-    rows = Contribution.objects.filter(match_within([territory.pk]), kind=kind, nature__in=PUBLIC_NATURES)
-    return rows.exclude(published_at=None).order_by()
-
-
 def summarize(kind: str, territory: Territory) -> Summary:
     return _summarize_cached(territory, kind)
 
 
 @cache_by_revision
 def _summarize_cached(territory: Territory, kind: str) -> Summary:
-    rows = select_public(kind, territory)
+    rows = shared.select_public(kind, territory)
     groups = rows.filter(state=State.PUBLISHED).values_list("licence").annotate(Count("pk"), Min("published_at"))
     # Use the transitions, so that removing a row also counts as a change.
     changes = Transition.objects.filter(contribution__in=rows).order_by("-at").values_list("at", flat=True)

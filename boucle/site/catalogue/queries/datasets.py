@@ -6,11 +6,12 @@ from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
+from boucle.commons.opendata.datasets.engine import Dataset, Layer
+from boucle.commons.plugins.registry import list_plugins
 from boucle.foundation.core.tiles import Box
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import borders, cache_by_revision
-from boucle.site.catalogue.engine import Dataset, Layer
-from boucle.site.catalogue.queries import closures, contributions, resources, results, shelters
+from boucle.site.catalogue.queries import closures, contributions, resources, shelters
 
 CENTRE_MARGIN = 0.03  # degrees around a commune whose border is not loaded
 TEXTS: dict[str, tuple[Any, Any, Any]] = {  # title, description, keywords
@@ -62,14 +63,6 @@ TEXTS: dict[str, tuple[Any, Any, Any]] = {  # title, description, keywords
         ),
         _("crisis, library, methods, bibliography"),
     ),
-    "results": (
-        _("Consultation results"),
-        _(
-            "The results of closed consultations as their public reports show them, one figure per row. Groups that "
-            "are too small to stay anonymous are left out."
-        ),
-        _("citizen participation, consultation, vote, results"),
-    ),
 }
 CLOSURE_LAYERS = (
     Layer("closures", _("Closed roads and zones (all, as points)")),
@@ -103,7 +96,7 @@ def get_datasets() -> Mapping[str, Dataset]:
         _build_dataset("resources", "plans:list", resources, layers=_build_point_layers("resources")),
         _build_contribution_dataset("lessons", "lessons:list", "lesson"),
         _build_contribution_dataset("library", "library:list", "sheet"),
-        _build_dataset("results", "consultations:list", results),
+        *(dataset for plugin in list_plugins() for dataset in plugin.datasets),
     )
     return {dataset.key: dataset for dataset in datasets}
 

@@ -9,11 +9,10 @@ from django.utils.translation import gettext_lazy as _
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.models import EntryChange, Section
 from boucle.before.town.models import Equipment, Refuge
+from boucle.commons.opendata.datasets import engine, shared
+from boucle.commons.opendata.datasets.engine import Field, Row, Selection, Summary
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_within
-from boucle.site.catalogue import engine
-from boucle.site.catalogue.engine import Field, Row, Selection, Summary
-from boucle.site.catalogue.queries import shared
 
 FIELDS = (
     shared.ID,

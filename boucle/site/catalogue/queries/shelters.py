@@ -5,11 +5,10 @@ from collections.abc import Iterator
 from django.db.models import Max
 from django.utils.translation import gettext_lazy as _
 
+from boucle.commons.opendata.datasets import engine, shared
+from boucle.commons.opendata.datasets.engine import Field, Row, Selection, Summary
 from boucle.during.crisis.shelters.queries import match_under_order, select_real_shelters
 from boucle.foundation.territories.models import Territory
-from boucle.site.catalogue import engine
-from boucle.site.catalogue.engine import Field, Row, Selection, Summary
-from boucle.site.catalogue.queries import shared
 
 FIELDS = (
     shared.ID,

@@ -16,6 +16,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.registry import Rows
 from boucle.together.consultations import queries, rules
 from boucle.together.consultations.ballots import codes, validators
 from boucle.together.consultations.ballots.actions import attendance, participants
@@ -206,3 +207,9 @@ def change_email(*, panellist: Panellist, contact: Contact, email: str) -> None:
     panellist.save(update_fields=["code_hash"])
     panellist.passes.all().delete()
     emails.send_invitation(panellist, code, queries.find_open_round(panellist.consultation))
+
+
+def replay_opt_outs(contacts: Rows, is_struck: bool) -> None:
+    """Make these contacts leave their panels again, after a restore."""
+    for contact in contacts:
+        opt_out(panellist=contact.panellist, is_struck=is_struck)

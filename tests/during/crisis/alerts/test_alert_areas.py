@@ -139,7 +139,7 @@ def test_an_alert_keeps_its_exception_in_a_commune_that_does_not_show_the_order(
     zone = evacuate_zone(crew, ["quai Bas"])
     alert = publish(crew, **FIRE, without=f"zone-{zone.pk}")
     neighbour = Territory(name="Chassieu", level="commune")
-    [shown] = public_orders.merge(neighbour, [public_orders.Order(zone, None)], [alert])
+    [shown] = public_orders.merge(neighbour, [public_orders.PublicOrder(zone, None)], [alert])
     assert "zone évacuée" in shown.scope
 
 

@@ -55,7 +55,7 @@ def test_of_the_members_on_call_those_who_hold_a_role_are_preferred():
 )
 def test_an_author_is_reminded_of_a_danger_only_if_no_other_phone_rings(round_, can_ring, users):
     audience = ringing.choose_audience(item(is_urgent=True, author_id=SEATED.pk), round_, DUTY, lambda user: can_ring)
-    assert audience == ringing.Audience(users, is_with_author=not users)
+    assert audience == ringing.Responders(users, is_with_author=not users)
 
 
 def test_duty_goes_to_the_commune_then_its_group_and_never_to_an_observer(db):

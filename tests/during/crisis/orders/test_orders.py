@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 
 from boucle.before.town.enums import Content
+from boucle.commons.opendata.datasets.engine import Selection
 from boucle.during.cases import queries
 from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.models import Decree, PublicAlert, Shelter, Signal, Team, Zone
@@ -19,7 +20,6 @@ from boucle.foundation.core import clock
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Incoming
 from boucle.foundation.sms.models import OutgoingSms
-from boucle.site.catalogue.engine import Selection
 from boucle.site.catalogue.queries import closures
 from tests.during.crisis.alerts.subscribers.helpers import subscribe
 from tests.during.crisis.orders.evacuation_helpers import say

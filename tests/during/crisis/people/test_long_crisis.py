@@ -175,7 +175,7 @@ def test_a_residents_news_reaches_each_crisis_that_it_may_concern(crew, storm, c
 
 def test_a_zone_evacuated_before_the_upgrade_is_listed_once(crew):
     crew.room.zones.create(uid=uuid4(), kind="evacuated", streets=["chemin de la Court"], created_at=clock.now())
-    assert [roll.list_earlier_evacuations() for _run in range(2)] == [1, 0]
+    assert [roll.add_earlier_evacuations() for _run in range(2)] == [1, 0]
     assert (find(crew, "Félix").status, tally(crew).total) == ("transport", 64)
 
 

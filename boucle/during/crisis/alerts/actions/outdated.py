@@ -7,8 +7,8 @@ from uuid import UUID, uuid5
 from django.db.models import Exists
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis import events
 from boucle.during.crisis.alerts import changes, named_shelters, queries
+from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.enums import EntryKind, Priority
 from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.log.actions import entries
@@ -29,7 +29,7 @@ def review_after_shelter_change(shelter: Shelter, **kwargs: Any) -> None:
         alerts = queries.list_current(shelter.room.situation.territory if shelter.is_lent else shelter.territory)
     for alert in alerts:
         if named := next((each for each in named_shelters.list_named(alert) if each == shelter), None):
-            events.alert_text_changed.send(PublicAlert, alert=alert)
+            dispatch.rewrite_unsent(alert)
             if named_shelters.is_unavailable(named):
                 _ask_for_update(alert, named)
 

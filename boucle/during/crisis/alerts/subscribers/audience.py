@@ -19,7 +19,7 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 
-class Reach:
+class VersionAudience:
     """Whom one version of an alert is for."""
 
     def __init__(self, alert: PublicAlert) -> None:
@@ -46,8 +46,8 @@ class Audience:
         is_end = alert.type == CapMessageType.CANCEL
         earlier = alerts_queries.list_predecessors(alert)
         self.alert = alert
-        self.area = Reach(alert)
-        self.earlier_areas = list(map(Reach, earlier))
+        self.area = VersionAudience(alert)
+        self.earlier_areas = list(map(VersionAudience, earlier))
         self.areas = [self.area, *self.earlier_areas] if is_end else [self.area]
         self.told = set().union(*map(deliveries.list_destinations, earlier)) if is_end else set()
         self.spares_evacuees = bool(alert.exclusions) or alerts_queries.says_to_stay(alert)

@@ -18,7 +18,7 @@ from boucle.during.crisis.alerts.subscribers.recipients import Recipient
 from boucle.during.crisis.alerts.wording import Wording
 from boucle.during.crisis.enums import AlertChannel, CapStatus
 from boucle.during.crisis.instructions import engine
-from boucle.during.crisis.instructions.engine import Answer, Instruction, Order
+from boucle.during.crisis.instructions.engine import Instruction, Order, Ruling
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert
 from boucle.during.crisis.shelters.queries import select_confined_cases
 from boucle.during.mutual_aid.models import RegisteredPerson
@@ -28,7 +28,7 @@ from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
-Judged = list[tuple[Recipient, Answer]]
+Judged = list[tuple[Recipient, Ruling]]
 
 
 @dataclass(frozen=True)
@@ -68,7 +68,7 @@ class Households:
         registered = [] if after else recipients.list_registered(RegisteredPerson.objects.all(), self.prefix)
         return [*registered, *subscribers], next_id
 
-    def decide(self, home: Recipient) -> Answer:
+    def decide(self, home: Recipient) -> Ruling:
         orders = self.announced.get_orders(home.territory_id)
         return engine.decide(home.location, orders, self._dismissals.get(home.case_key))
 
@@ -90,7 +90,7 @@ class Households:
 
     def write(self, sending: Sending) -> OwnMessage:
         first = sending.recipient
-        by_answer: dict[object, tuple[Answer, list[Address]]] = {}
+        by_answer: dict[object, tuple[Ruling, list[Address]]] = {}
         for home, answer in sending.homes:
             shape = answer.order, answer.possible, answer.ended, tuple(answer.verdicts.items())
             by_answer.setdefault(shape, (answer, []))[1].append(home.location)
@@ -101,7 +101,7 @@ class Households:
             self._messages[name] = self.sign(own_messages.join(parts), sending.alert, first.territory_id)
         return self._messages[name]
 
-    def write_answer(self, answer: Answer, homes: Sequence[Address], language: str) -> OwnMessage:
+    def write_answer(self, answer: Ruling, homes: Sequence[Address], language: str) -> OwnMessage:
         return self._wording.write(answer, homes, language, adds_end=self._adds_end(answer))
 
     def sign(self, message: OwnMessage, alert: PublicAlert, territory_id: int) -> OwnMessage:
@@ -185,7 +185,7 @@ class Households:
         found = (self.announced.carriers.get(order.key) for _home, answer in concerned for order in answer.orders)
         return max(filter(None, found), key=lambda each: self.announced.ranks[each.pk], default=None)
 
-    def _prefer_latest(self, answer: Answer) -> Answer:
+    def _prefer_latest(self, answer: Ruling) -> Ruling:
         """Of several orders that say the same, speak of the one that has news."""
         if len(answer.verdicts) < 2:
             return answer
@@ -202,14 +202,14 @@ class Households:
         carrier = self.announced.carriers.get(order.key)
         return self.announced.ranks[carrier.pk] if carrier else -1
 
-    def _sends_home(self, answer: Answer) -> bool:
+    def _sends_home(self, answer: Ruling) -> bool:
         has_left = answer.ended is not None and answer.ended.instruction == Instruction.LEAVE
         return has_left and not answer.may_have_to_leave and (self._adds_end(answer) or not answer.orders)
 
-    def _adds_end(self, answer: Answer) -> bool:
+    def _adds_end(self, answer: Ruling) -> bool:
         return answer.ended is not None and answer.ended is self.announced.ending
 
-    def _build_key(self, answer: Answer) -> str:
+    def _build_key(self, answer: Ruling) -> str:
         sure = answer.order.instruction if answer.order else ""
         return "?".join([*(self._conditions[each.key] for each in answer.possible), sure])
 

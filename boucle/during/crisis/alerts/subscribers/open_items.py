@@ -14,18 +14,18 @@ from boucle.during.crisis.alerts.subscribers.queries import select_waiting_calls
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.models import AlertCall, AlertDispatch, PublicAlert
 from boucle.foundation.core.open_items import Words
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 
 MAX_IDLE = timedelta(minutes=10)
 RELATIVES = ("", "__merged", "__merged_into", "__merged_into__merged")  # from a row to those of the same people
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     called = AlertCall.objects.filter(alert=OuterRef(OuterRef("pk")))
     is_listed = Q(case__in=called.values("case")) | Q(case__in=called.values("case__merged_into"))
     calls = StatusUpdate.objects.filter(is_listed, source=StatusSource.CALL, at__gte=OuterRef("sent_at"))
-    kind = Kind(
+    kind = ItemKind(
         name="alert_calls",
         label=gettext_lazy("Alerts to pass on by phone"),
         records=PublicAlert.objects.all(),

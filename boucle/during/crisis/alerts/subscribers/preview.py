@@ -16,7 +16,7 @@ from boucle.during.crisis.alerts.subscribers.audience import Audience
 from boucle.during.crisis.alerts.subscribers.households import Households, Sending
 from boucle.during.crisis.alerts.subscribers.recipients import Callees, Recipient
 from boucle.during.crisis.enums import AlertChannel, CapMessageType, ZoneKind
-from boucle.during.crisis.instructions.engine import Answer, Instruction
+from boucle.during.crisis.instructions.engine import Instruction, Ruling
 from boucle.during.crisis.instructions.queries import decide_case
 from boucle.during.crisis.maps.drafts import build_zone
 from boucle.during.crisis.maps.impact import Impact
@@ -55,7 +55,7 @@ class Calls:
 
 
 @dataclass
-class Preview:
+class AudiencePreview:
     territory_id: int
     gateway_error: ErrorType | None
     channels: Counter[str] = field(default_factory=Counter)
@@ -94,9 +94,9 @@ class Preview:
         return bool(self.segments) and not sms_queries.get_usage().allows(self.segments, self.territory_id)
 
 
-def preview_audience(alert: PublicAlert) -> Preview:
+def preview_audience(alert: PublicAlert) -> AudiencePreview:
     sender_id = alert.room.situation.territory_id
-    preview = Preview(sender_id, sms_queries.get_blocking_error(sender_id))
+    preview = AudiencePreview(sender_id, sms_queries.get_blocking_error(sender_id))
     skipped = set(OptOut.objects.values_list("number", flat=True))
     if alert.proposal:
         _count_households(preview, Households(alert), skipped)
@@ -118,7 +118,7 @@ def write_spoken_example(alert: PublicAlert) -> str:
     return spoken.frame_instruction(display.get_page_territory(alert).name, sentences, language)
 
 
-def _count_calls(preview: Preview, alert: PublicAlert) -> int:
+def _count_calls(preview: AudiencePreview, alert: PublicAlert) -> int:
     """An order is also phoned to the register's people. An evacuation and its end, to mobiles and sites too."""
     proposal = proposals.get_proposal(alert)
     if proposal is None:
@@ -142,7 +142,7 @@ def _is_texted(person: RegisteredPerson) -> bool:
     return sms_queries.has_gateway() and any(phones.is_mobile(each, person.territory.country) for each in person.phones)
 
 
-def _count_audience(preview: Preview, audience: Audience, skipped: set[str]) -> None:
+def _count_audience(preview: AudiencePreview, audience: Audience, skipped: set[str]) -> None:
     prefix = sms_queries.get_reachable_prefix()
     callees = Callees()
     after: int | None = 0
@@ -163,14 +163,14 @@ def _count_audience(preview: Preview, audience: Audience, skipped: set[str]) -> 
             _count_recipient(preview, audience, recipient, AlertChannel.CALL)
 
 
-def _count_recipient(preview: Preview, audience: Audience, recipient: Recipient, channel: str) -> None:
+def _count_recipient(preview: AudiencePreview, audience: Audience, recipient: Recipient, channel: str) -> None:
     preview.channels[channel] += 1
     preview.unlocated += audience.area.judge(recipient) is None
     if channel == AlertChannel.SMS:
         preview.segments += audience.get_text(recipient.language).subscriber_sms.size.texts
 
 
-def _count_households(preview: Preview, households: Households, skipped: set[str]) -> None:
+def _count_households(preview: AudiencePreview, households: Households, skipped: set[str]) -> None:
     preview.example = _write_sms(households, *_build_example(households))
     segments: dict[str, int] = {}
     for sending in _iter_sendings(preview, households, skipped):
@@ -205,7 +205,7 @@ def _count_unsubscribed(households: Households, texted: set[str]) -> int:
     return sum(each.is_inside(order.key) is not False for each in answers)
 
 
-def _iter_sendings(preview: Preview, households: Households, skipped: set[str]) -> Iterator[Sending]:
+def _iter_sendings(preview: AudiencePreview, households: Households, skipped: set[str]) -> Iterator[Sending]:
     callees = Callees()
     after: int | None = 0
     while after is not None:
@@ -230,16 +230,16 @@ def _count_evacuees(households: Households, found: list[Recipient]) -> int:
     return sum(each.instruction == Instruction.LEAVE and bool(each.is_inside(order.key)) for each in answers)
 
 
-def _build_example(households: Households) -> tuple[Answer, Address]:
+def _build_example(households: Households) -> tuple[Ruling, Address]:
     order = households.announced.orders[households.announced.current_key]
     verdicts = {order.key: True}
-    ended = Answer(Instruction.RETURN, ended=order, verdicts=verdicts)
-    answer = ended if order.ended_at else Answer(order.instruction, order, verdicts=verdicts)
+    ended = Ruling(Instruction.RETURN, ended=order, verdicts=verdicts)
+    answer = ended if order.ended_at else Ruling(order.instruction, order, verdicts=verdicts)
     streets = [each.street for each in order.area.stretches] or sorted(order.area.street_counts)
     return answer, Address(street="".join(streets[:1]))
 
 
-def _write_sms(households: Households, answer: Answer, home: Address) -> str:
+def _write_sms(households: Households, answer: Ruling, home: Address) -> str:
     alert = households.announced.current
     assert alert is not None
     message = households.write_answer(answer, [home], alert.texts[0]["language"])

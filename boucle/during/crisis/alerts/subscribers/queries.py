@@ -42,7 +42,7 @@ MANAGE_SIGNER = tokens.TokenSigner("boucle.alerts.manage")
 
 
 @dataclass(frozen=True)
-class Delivery:
+class SendingProgress:
     is_queueing: bool
     sms: dict[str, int]  # `sms` and the next two fields hold counts by status
     email: dict[str, int]
@@ -65,7 +65,7 @@ def describe_sending(alert: PublicAlert) -> dict[str, object]:
     return {"delivery": load_delivery(alert)}
 
 
-def load_delivery(alert: PublicAlert) -> Delivery | None:
+def load_delivery(alert: PublicAlert) -> SendingProgress | None:
     """Load an alert's delivery counts; None if the alert is not sent to subscribers."""
     dispatch = AlertDispatch.objects.filter(alert=alert).first()
     if dispatch is None or alert.sent_at is None:
@@ -80,7 +80,7 @@ def load_delivery(alert: PublicAlert) -> Delivery | None:
         failed=Count("pk", filter=Q(next_at=None, sent_at=None)),
     )
     waiting = select_waiting_calls().filter(alert=alert).count()
-    return Delivery(
+    return SendingProgress(
         is_queueing=dispatch.finished_at is None,
         sms=sms,
         email=email,

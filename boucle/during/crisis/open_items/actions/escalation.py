@@ -153,7 +153,7 @@ def _notify_staff(due: list[DueItem], *, wakes: bool) -> dict[str, datetime]:
     find_next_digest = cache(_find_next_digest_time)
     can_be_woken = cache(_can_be_woken)
     by_user: dict[User, list[DueItem]] = defaultdict(list)
-    handled: list[tuple[DueItem, ringing.Audience]] = []
+    handled: list[tuple[DueItem, ringing.Responders]] = []
     waits = {}
     for each in due:
         item = each.item
@@ -190,7 +190,7 @@ def _can_be_woken(user: User, territory_id: int) -> bool:
 
 
 def _send_and_record(
-    by_user: dict[User, list[DueItem]], handled: list[tuple[DueItem, ringing.Audience]], *, wakes: bool
+    by_user: dict[User, list[DueItem]], handled: list[tuple[DueItem, ringing.Responders]], *, wakes: bool
 ) -> None:
     """If the worker is killed between two transactions, the items that are not recorded yet stay due."""
     now = clock.now()
@@ -204,7 +204,7 @@ def _send_and_record(
 
 @transaction.atomic(savepoint=False)
 def _record(
-    handled: list[tuple[DueItem, ringing.Audience]], sent: dict[User, messages_actions.Notified], now: datetime
+    handled: list[tuple[DueItem, ringing.Responders]], sent: dict[User, messages_actions.Notified], now: datetime
 ) -> None:
     told = {each.item.key: audience.users for each, audience in handled}
     escalations = {

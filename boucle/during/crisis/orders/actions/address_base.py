@@ -8,7 +8,7 @@ from django.db import transaction
 from django.db.models import Q
 
 from boucle.during.cases import queries
-from boucle.during.cases.enums import CaseStatus, Instruction
+from boucle.during.cases.enums import CaseInstruction, CaseStatus
 from boucle.during.cases.models import DOOR_FIELDS, Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts import queries as alerts_queries
@@ -106,7 +106,7 @@ def _save_area(zone: Zone) -> None:
     if is_in_force:
         invalidate_pages(situation)
         occupants.confine_shelters(zone=zone)
-    # `list_earlier_evacuations` lists an order that has no case at all.
+    # `add_earlier_evacuations` lists an order that has no case at all.
     if (
         is_in_force
         and zone.is_evacuation
@@ -126,7 +126,7 @@ def _replace_whole_streets(zone: Zone) -> None:
         rows = zone.cases.filter(key=f"address:{stretch.label}", status=CaseStatus.TO_WARN)
         for former in rows.values_list("street", flat=True):
             renamed |= {(former, doors.name_street(house)) for house in Area(situation.territory, (stretch,)).houses}
-        rows.update(zone=None, instruction=Instruction.RETURN)
+        rows.update(zone=None, instruction=CaseInstruction.RETURN)
     _follow_teams(situation, renamed)
 
 

@@ -7,7 +7,7 @@ from django.db.models import Q
 
 from boucle.during.cases import queries
 from boucle.during.cases.actions import reports, sharing, status
-from boucle.during.cases.enums import CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseInstruction, CaseStatus, StatusSource
 from boucle.during.cases.models import DOOR_FIELDS, Case, StatusUpdate
 from boucle.during.crisis.alerts.subscribers.actions import instruct
 from boucle.during.crisis.instructions import engine
@@ -24,7 +24,7 @@ from boucle.foundation.situations.models import Situation
 
 FOLLOWED_AT_HOME = ("register", "site")  # the origins that an order to stay in or to get ready lists
 LISTED_BY_ORDERS = (*FOLLOWED_AT_HOME, "subscriber")
-IS_UNDER_ORDER = Q(instruction=Instruction.LEAVE, zone__ended_at=None, zone__isnull=False)
+IS_UNDER_ORDER = Q(instruction=CaseInstruction.LEAVE, zone__ended_at=None, zone__isnull=False)
 IS_PERHAPS_INSIDE = Q(is_unlocated=True) & (IS_UNDER_ORDER | Q(instruction=""))
 
 
@@ -70,7 +70,9 @@ def remove_from_zone(*, case: Case, user: User) -> None:
     answer = engine.decide(case.location, orders)
     # An order to stay in that surely holds it is not what the member was asked about.
     keys = [
-        each.key for each in orders.all if each.instruction == Instruction.LEAVE.value or not answer.is_inside(each.key)
+        each.key
+        for each in orders.all
+        if each.instruction == CaseInstruction.LEAVE.value or not answer.is_inside(each.key)
     ]
     rows = Case.objects.filter(queries.match_group(case))
     is_guess = rows.filter(queries.IS_UNSURE, pk=case.pk).exists()
@@ -110,7 +112,7 @@ def notify_household(rows: Sequence[Case]) -> None:
     instruct.notify(subscriber_ids=list(subscribers), contact_ids=[each.contact_id for each in rows if each.contact_id])
 
 
-def _follow_answers(situation: Situation, answers: dict[Case, engine.Answer]) -> None:
+def _follow_answers(situation: Situation, answers: dict[Case, engine.Ruling]) -> None:
     """A case that its own order no longer holds passes to the one that does, or may."""
     doors = addresses.Doors(situation)
     changed = []
@@ -130,7 +132,7 @@ def _follow_answers(situation: Situation, answers: dict[Case, engine.Answer]) ->
             sharing.mark_ordered(situation=case.zone.room.situation, case_ids=[case.pk])
 
 
-def _withdraw_guesses(answers: dict[Case, engine.Answer]) -> None:
+def _withdraw_guesses(answers: dict[Case, engine.Ruling]) -> None:
     """A crisis that listed somebody only in doubt stops counting them, once another's order surely holds them."""
     for case, answer in answers.items():
         if case.is_unlocated or case.zone is None or case.origin not in LISTED_BY_ORDERS:
@@ -162,13 +164,13 @@ def _release(room: Room, cases: Sequence[Case]) -> None:
     status.refresh(each.pk for each in cases if each.status_at)
 
 
-def _is_followed_in_doubt(case: Case, answer: engine.Answer) -> bool:
+def _is_followed_in_doubt(case: Case, answer: engine.Ruling) -> bool:
     if case.is_dismissed and _has_no_reason_to_stay(case, answer):
         return True
     return case.origin in FOLLOWED_AT_HOME and bool(answer.possible) and answer.order is None
 
 
-def _has_no_reason_to_stay(case: Case, answer: engine.Answer) -> bool:
+def _has_no_reason_to_stay(case: Case, answer: engine.Ruling) -> bool:
     return case.origin in LISTED_BY_ORDERS and not (case.origin in FOLLOWED_AT_HOME and answer.orders)
 
 

@@ -7,7 +7,7 @@ from django.db.models import Q
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import sharing, status
-from boucle.during.cases.enums import CaseKind, CaseOrigin, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseInstruction, CaseKind, CaseOrigin, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis import rules
 from boucle.during.crisis.alerts.queries import select_orders_in_force
@@ -36,8 +36,8 @@ def order_return(*, zone: Zone) -> bool:
     held = [_pass_cases(zone, other) for other in select_orders_in_force(situation).exclude(pk=zone.pk)]
     rows = zone.cases.filter(continued_as=None)
     with occupants.follow_shelters(zone.room):
-        rows.filter(queries.IS_NOT_OUT).exclude(IS_SHELTER).update(instruction=Instruction.CHECK)
-        rows.filter(instruction=Instruction.LEAVE).update(instruction=Instruction.RETURN)
+        rows.filter(queries.IS_NOT_OUT).exclude(IS_SHELTER).update(instruction=CaseInstruction.CHECK)
+        rows.filter(instruction=CaseInstruction.LEAVE).update(instruction=CaseInstruction.RETURN)
     cases = rows.filter(merged_into=None)
     lifted = {"status": CaseStatus.TO_WARN, "source": StatusSource.ORDER, "at": clock.now()}
     spared = cases.filter(IS_SHELTER, HAS_PRESUMED_LIFT)  # buildings that need no longer be emptied
@@ -52,7 +52,7 @@ def undo_return(*, zone: Zone) -> None:
     """Put a zone's cases under its order again, as they are. Those who may have gone home since are asked for news."""
     rows = zone.cases.filter(continued_as=None)
     with occupants.follow_shelters(zone.room):
-        rows.update(instruction=Instruction.LEAVE)
+        rows.update(instruction=CaseInstruction.LEAVE)
     named = rows.filter(queries.IS_NAMED, merged_into=None)
     status.ask_again(cases=named.filter(is_to_notify=True, status__in=engine.OUT), source=StatusSource.ROUND)
     status.refresh(named.values_list("pk", flat=True))
@@ -70,7 +70,7 @@ def _add_stays(zone: Zone) -> None:
     impact = Impact(zone)
     stays = queries.select_cases(situation).filter(instruction="", origin=CaseOrigin.STAY).exclude(address="")
     from_zone = [each.pk for each in stays if impact.judge(each.location)]
-    Case.objects.filter(pk__in=from_zone).update(zone=zone, instruction=Instruction.LEAVE)
+    Case.objects.filter(pk__in=from_zone).update(zone=zone, instruction=CaseInstruction.LEAVE)
     sharing.mark_ordered(situation=situation, case_ids=from_zone)
 
 
@@ -108,7 +108,7 @@ def release_doors(*, room: Room, user: User, streets: Sequence[str], reason: str
     note = {"source": StatusSource.STAFF, "user": user, "at": clock.now(), "note": reason}
     bulk_insert([StatusUpdate(case_id=pk, **note) for pk in ids])
     for chunk in status.iter_chunks(ids):
-        Case.objects.filter(pk__in=chunk).update(instruction=Instruction.RETURN)
+        Case.objects.filter(pk__in=chunk).update(instruction=CaseInstruction.RETURN)
     if ids:
         text = site_gettext("Doors taken off the list without a visit: %(count)d (%(streets)s). Reason: %(reason)s")
         text %= {"count": len(ids), "streets": ", ".join(streets)[:1000], "reason": reason}

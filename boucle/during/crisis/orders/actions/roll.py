@@ -9,7 +9,7 @@ from django.db.models import Exists, OuterRef
 
 from boucle.during.cases import queries
 from boucle.during.cases.actions import listing, sharing, status
-from boucle.during.cases.enums import MUST_BE_FOUND, CaseKind, CaseOrigin, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import MUST_BE_FOUND, CaseInstruction, CaseKind, CaseOrigin, CaseStatus, StatusSource
 from boucle.during.cases.models import DOOR_FIELDS, Case, Listing, StatusUpdate, identify
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.queries import select_orders_in_force
@@ -54,7 +54,7 @@ def order_evacuation(*, zone: Zone) -> None:
     room = actions.lock_room(zone.room)
     impact = Impact(zone)
     with occupants.follow_shelters(room):
-        again = _list_addresses(zone, impact)
+        again = _add_addresses(zone, impact)
         order_cases(zone, _build_named_cases(room, impact), again)
     occupants.refresh_stays(room)
     # The worker looks again at the requests that put nobody on the list: this order may hold their address.
@@ -65,7 +65,7 @@ def order_evacuation(*, zone: Zone) -> None:
 def complete_evacuation(*, zone: Zone) -> None:
     """List the doors and people that a better reading of addresses puts inside. News given since the order holds."""
     impact = Impact(zone)
-    _list_addresses(zone, impact)
+    _add_addresses(zone, impact)
     _order_unlisted(zone, [each for each in _build_named_cases(zone.room, impact) if not each[0].is_unlocated])
 
 
@@ -77,7 +77,7 @@ def order_newcomers(*, zone: Zone) -> None:
 
 def _order_unlisted(zone: Zone, found: list[residents.Found]) -> None:
     instructed = queries.select_all(zone.room.situation).filter(queries.IS_NAMED).exclude(instruction="")
-    keys = set(instructed.exclude(is_unlocated=True, instruction=Instruction.LEAVE).values_list("key", flat=True))
+    keys = set(instructed.exclude(is_unlocated=True, instruction=CaseInstruction.LEAVE).values_list("key", flat=True))
     with occupants.follow_shelters(zone.room):
         order_cases(zone, [each for each in found if each[0].key not in keys], [], is_late=True)
 
@@ -86,7 +86,7 @@ def release_lines(zone: Zone, lines: list[Stretch]) -> None:
     """A corrected line is no longer a door to knock at, unless a team has news of it."""
     doors = [addresses.identify_door(each.as_address()) for each in lines]
     rows = zone.cases.filter(queries.IS_ADDRESS, door__in=doors, status=CaseStatus.TO_WARN)
-    rows.update(zone=None, instruction=Instruction.RETURN)
+    rows.update(zone=None, instruction=CaseInstruction.RETURN)
 
 
 @transaction.atomic
@@ -109,7 +109,7 @@ def order_confinement(*, zone: Zone) -> None:
     status.announce(zone.room_id)
 
 
-def list_earlier_evacuations() -> int:
+def add_earlier_evacuations() -> int:
     """List the zones that a release without the list of people evacuated, and return their number."""
     doors = Case.objects.filter(queries.IS_ADDRESS, situation=OuterRef("room"), origin=CaseOrigin.ADDRESS)
     shared = Listing.objects.filter(situation=OuterRef("room"), is_ordered=True)
@@ -154,14 +154,14 @@ def order_cases(zone: Zone, found: list[residents.Found], again: list[int], *, i
     for draft, _cannot_leave in found:
         draft.zone = zone
         doors.assign(draft)
-        draft.instruction = Instruction.LEAVE.value
+        draft.instruction = CaseInstruction.LEAVE.value
         draft.since = now
     stored = listing.add_cases(situation=situation, drafts=[draft for draft, _cannot_leave in found])
     known = [(case, draft) for case, (draft, _cannot_leave) in zip(stored, found, strict=True) if case is not draft]
     asked = _order_known(zone, known)
     for chunk in status.iter_chunks([*again, *asked]):
         cases = Case.objects.filter(pk__in=chunk)
-        cases.update(zone=zone, instruction=Instruction.LEAVE)
+        cases.update(zone=zone, instruction=CaseInstruction.LEAVE)
         heard = list(cases.filter(status_at__gte=zone.created_at).values_list("pk", flat=True)) if is_late else []
         status.ask_again(cases=cases.exclude(pk__in=heard), source=StatusSource.ORDER)
         status.refresh(heard)
@@ -207,7 +207,7 @@ def _order_known(zone: Zone, known: list[tuple[Case, Case]]) -> set[int]:
     for case, draft in known:
         root = roots[case.root_id]
         if not root.is_evacuating or (root.is_unlocated and not draft.is_unlocated):
-            root.instruction = Instruction.LEAVE
+            root.instruction = CaseInstruction.LEAVE
             root.is_unlocated = draft.is_unlocated
             root.street = draft.street
             root.number = draft.number
@@ -217,7 +217,7 @@ def _order_known(zone: Zone, known: list[tuple[Case, Case]]) -> set[int]:
     return set(ordered)
 
 
-def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
+def _add_addresses(zone: Zone, impact: Impact) -> list[int]:
     """List the zone's addresses, and return the ids of those that were known without an order to leave."""
     situation = zone.room.situation
     houses = {addresses.identify_door(each): each for each in impact.list_houses()}
@@ -231,7 +231,7 @@ def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
     # Tuples, because a zone may have 20,000 addresses.
     blank = Case(situation_id=zone.room_id, kind=CaseKind.ADDRESS.value, size=0, headcount=0, zone=zone)
     blank.origin = CaseOrigin.ADDRESS.value
-    blank.instruction = Instruction.LEAVE.value
+    blank.instruction = CaseInstruction.LEAVE.value
     blank.status = CaseStatus.TO_WARN.value
     blank.since = connection.ops.adapt_datetimefield_value(clock.now())
     fields = [each for each in Case._meta.concrete_fields if each.attname not in ("id", *ADDRESS_COLUMNS)]
@@ -240,7 +240,7 @@ def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
     insert_rows(
         Case, [*ADDRESS_COLUMNS, *shared], [(*row, *values) for row in _iter_door_rows(situation, houses.values())]
     )
-    return [pk for pk, instruction in found.items() if instruction != Instruction.LEAVE]
+    return [pk for pk, instruction in found.items() if instruction != CaseInstruction.LEAVE]
 
 
 def _iter_door_rows(situation: Situation, houses: Collection[Address]) -> Iterator[tuple[Any, ...]]:

@@ -9,7 +9,7 @@ from django.db.models import Q
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import listing, reports, status
-from boucle.during.cases.enums import CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseInstruction, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import AlertCall, AlertSubscriber, Room
@@ -39,7 +39,7 @@ def claim_next_call(*, room: Room, user: User) -> Case | None:
     actions.lock_room(room)  # so that two callers never get the same case
     now = clock.now()
     waiting = select_to_phone(room.situation)
-    is_pressing = Q(is_fragile=True) | Q(instruction=Instruction.LEAVE) | match_awaiting_alert(room.situation)
+    is_pressing = Q(is_fragile=True) | Q(instruction=CaseInstruction.LEAVE) | match_awaiting_alert(room.situation)
     is_due = Q(tried_at=None) | Q(tried_at__lte=now - RETRY_DELAY)
     is_due |= is_pressing & Q(tried_at__lte=now - PRESSING_RETRY_DELAY)
     # A claim on a grave status outlives an unanswered call, so it does not mean that the call is unfinished.

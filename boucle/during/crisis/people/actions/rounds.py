@@ -6,7 +6,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases import queries
 from boucle.during.cases.actions import status
-from boucle.during.cases.enums import CaseKind, Instruction, StatusSource
+from boucle.during.cases.enums import CaseInstruction, CaseKind, StatusSource
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
@@ -40,8 +40,8 @@ def start_round(
         invalidate_pages(situation)  # the residents' form now offers to give news
     cases = queries.select_cases(situation)
     # Whether they have left is for the crisis that evacuates them to ask.
-    asked = cases.exclude(Q(instruction=Instruction.LEAVE) & ~Q(zone__room=room))
-    asked = asked.exclude(queries.IS_ADDRESS, instruction=Instruction.RETURN)
+    asked = cases.exclude(Q(instruction=CaseInstruction.LEAVE) & ~Q(zone__room=room))
+    asked = asked.exclude(queries.IS_ADDRESS, instruction=CaseInstruction.RETURN)
     status.ask_again(cases=asked if is_for_all else asked.filter(kind=CaseKind.PERSON), source=StatusSource.ROUND)
     running = Callee.objects.filter(campaign__situation=situation, campaign__ended_at=None)
     register = RegisteredPerson.objects.filter(match_granting([situation.territory_id], GroupAccess.ACT, "territory"))

@@ -58,7 +58,7 @@ def _describe(stay: Any, unsafe: dict[int, str]) -> Lodging:
 def record_stays(*, situation: Situation, stays: Sequence[Stay], user: User | None = None, **kwargs: Any) -> None:
     """Follow these entries of a shelter's register: arrivals, corrections, transfers and departures."""
     new = [stay for stay in stays if stay.case_id is None]
-    _list_stays(situation, new)
+    _add_stays(situation, new)
     cases = Case.objects.select_related("situation__territory").in_bulk([stay.case_id for stay in stays])
     shelter_updates = StatusUpdate.objects.filter(case__in=cases, source=StatusSource.SHELTER)
     last = {each.case_id: each for each in shelter_updates.order_by("at", "pk")}
@@ -88,7 +88,7 @@ def _look_for_relatives(row: Case) -> None:
         links.ask_next_question(case.pk)
 
 
-def _list_stays(situation: Situation, stays: Sequence[Stay]) -> None:
+def _add_stays(situation: Situation, stays: Sequence[Stay]) -> None:
     if not stays:
         return
     home = _find_home(situation)

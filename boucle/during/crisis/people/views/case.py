@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, notes, reports
-from boucle.during.cases.enums import MENTIONS, CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import MENTIONS, CaseInstruction, CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.orders.actions import releases
 from boucle.during.crisis.people import channels, display, maps, timeline, work
@@ -110,7 +110,7 @@ def _says_who(row: Case) -> bool:
 
 
 def _asks_counts(case: Case) -> bool:
-    is_evacuable = case.headcount > 0 and case.instruction != Instruction.RETURN
+    is_evacuable = case.headcount > 0 and case.instruction != CaseInstruction.RETURN
     return case.kind == CaseKind.SITE and (is_evacuable or case.status in engine.GRAVE)
 
 

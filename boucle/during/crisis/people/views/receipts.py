@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from boucle.during.cases import engine
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.orders.address_check import Answer, Verdict, find_order
+from boucle.during.crisis.orders.address_check import AddressCheck, Verdict, find_order
 from boucle.during.crisis.people.actions import placing
 from boucle.during.crisis.people.actions.intake import Saved
 from boucle.during.crisis.people.answers import Answers, What
@@ -34,7 +34,7 @@ ORDER_SLOT = ids.generate_secret()  # in a receipt that visitors share, the plac
 
 
 def render_receipt(
-    request: HttpRequest, form: ResidentForm, answers: Answers, saved: Saved, order: Answer
+    request: HttpRequest, form: ResidentForm, answers: Answers, saved: Saved, order: AddressCheck
 ) -> HttpResponse:
     warning = _describe_losses(form)
     if saved.proposal is None:
@@ -90,7 +90,9 @@ def _suggest(case: Case, address: Address) -> list[Address]:
     return reader.Reader(case.territory).suggest(address) if address.is_doubtful else []
 
 
-def _render_for_case(request: HttpRequest, case: Case, order: Answer, *, may_wait: bool, warning: str) -> HttpResponse:
+def _render_for_case(
+    request: HttpRequest, case: Case, order: AddressCheck, *, may_wait: bool, warning: str
+) -> HttpResponse:
     context = {
         "status": str(case.status),
         "is_urgent": case.status in engine.EMERGENCIES and not may_wait,

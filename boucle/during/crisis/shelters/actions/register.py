@@ -5,7 +5,7 @@ In these functions, `user` is None for staff who use the shelter's check-in link
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field, fields, replace
 from datetime import timedelta
 from uuid import NAMESPACE_URL, UUID, uuid5
 
@@ -40,10 +40,13 @@ from boucle.foundation.situations.actions import invalidate_pages
 from boucle.foundation.territories.addresses.values import Address
 
 LINK_GRACE = timedelta(days=1)  # the link still works this long after closing, for late check-ins
+NOT_IN_KEY = ("location", "left_behind")
 
 
 @dataclass(frozen=True)
 class HouseholdDraft:
+    """What a check-in says. A field that `Stay` also has is copied to it, so a new one needs no other change here."""
+
     name: str
     size: int
     phone: str = ""
@@ -52,6 +55,17 @@ class HouseholdDraft:
     is_urgent: bool = False  # True if staff declared an emergency, regardless of the detector
     location: Address | None = field(default=None, repr=False)  # of `address`, if a form has read it
     left_behind: int | None = field(default=None, repr=False)
+    pets: str = field(default="", repr=False)
+
+    @property
+    def content(self) -> tuple[object, ...]:
+        """What tells this check-in from a repeat of another.
+
+        Phones hold forms whose keys an earlier release stored, so a later field stays out of `repr`, and counts only
+        when it is filled in.
+        """
+        later = (getattr(self, each.name) for each in fields(self) if not each.repr and each.name not in NOT_IN_KEY)
+        return (self, *filter(None, later))
 
     @property
     def may_be_in_danger(self) -> bool:
@@ -113,7 +127,7 @@ def check_in(
     now = clock.acted_at()
     saved = []
     for number, draft in enumerate(drafts):
-        key = form_keys.derive(form_key, shelter.pk, number, draft)
+        key = form_keys.derive(form_key, shelter.pk, number, *draft.content)
         if form_keys.find_replay(Stay, key):
             continue
         household = Stay(shelter=locked, arrived_at=now, left_at=now if has_left else None, form_key=key)
@@ -140,12 +154,11 @@ def _describe_movement(count: int, *, is_arrival: bool) -> str:
 def _copy_draft_fields(household: Stay, draft: HouseholdDraft) -> None:
     if draft.needs != household.needs:
         household.needs_met_at = None
-    household.name, household.name_key, household.size = draft.name, build_name_key(draft.name), draft.size
-    household.phone = draft.phone
-    household.address = draft.address
+    columns = {each.name for each in Stay._meta.concrete_fields}
+    for name in columns.intersection(vars(draft)):
+        setattr(household, name, getattr(draft, name))
+    household.name_key = build_name_key(draft.name)
     household.location = draft.location or household.location
-    household.needs = draft.needs
-    household.left_behind = draft.left_behind
 
 
 def _report_danger(household: Stay, draft: HouseholdDraft, user: User | None) -> None:

@@ -1,6 +1,7 @@
 """A shelter's register of households, for members and for staff who use its secret check-in link."""
 
 from collections.abc import Callable
+from dataclasses import fields
 from functools import partial
 from typing import Any
 
@@ -17,6 +18,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
+from boucle.during.crisis import rules as crisis_rules
 from boucle.during.crisis.forms import PickForm
 from boucle.during.crisis.models import Shelter, Stay
 from boucle.during.crisis.queries import is_exercise
@@ -31,7 +33,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import form_pages, page_cache, text
+from boucle.foundation.core import clock, downloads, form_pages, page_cache, text, xlsx_writer
 from boucle.foundation.core.params import get_post_int, get_seen
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.documents.responses import send_document
@@ -41,13 +43,17 @@ from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_granting
 
 PAGE_SIZE = 30
+TYPED_FIELDS = [each.name for each in fields(register.HouseholdDraft) if each.type is not bool]
 
 Renderer = Callable[[dict[str, Any], int], HttpResponse]
 
 
 @room_view("GET", "POST")
 def shelter_register(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseBase:
-    """Check households in and out. `?paper` returns the blank register as PDF. Reading names is logged."""
+    """Check households in and out. Reading names is logged.
+
+    `?paper` returns the blank register as PDF, and `?export` the filled one as a spreadsheet.
+    """
 
     def render_page(context: dict[str, Any], status: int) -> HttpResponse:
         context["offers_url"] = reverse("crisis:offers", args=[ctx.room.pk])
@@ -102,7 +108,7 @@ def shelter_link(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
     shelter = find_linked_shelter(pk, key)
     offers_url = reverse("crisis:shelter_offers", args=[pk, key])
     if shelter is None:
-        unsaved = [request.POST.get(name) for name in ("name", "size", "phone", "address", "needs", "lines")]
+        unsaved = [request.POST.get(name) for name in (*TYPED_FIELDS, "lines")]
         context = {"unsaved": [value for value in unsaved if value], "offers_url": offers_url}
         return page_cache.mark_private(render(request, "crisis/shelters/link_closed.html", context, status=404))
     layout.set_page_context(request, shelter.room.situation.territory, shelter.room.situation)
@@ -125,6 +131,8 @@ def _serve_register(
 ) -> HttpResponseBase:
     if "paper" in request.GET:
         return send_document(exports.build_register(shelter), "register")
+    if "export" in request.GET:
+        return _export_register(request, shelter, user)
     post = request.POST
     country = shelter.territory.country
     stays = shelter.households.filter(is_superseded=False).exclude(name="")
@@ -155,6 +163,18 @@ def _serve_register(
 
     posted = paper if paper.is_checked else form
     return form_pages.form_page(request, posted, save=save, next_url=request.path, render_form=show)
+
+
+def _export_register(request: HttpRequest, shelter: Shelter, user: User | None) -> HttpResponse:
+    """The file has health notes and leaves the site, so it is not for a holder of the link, nor a mere reader."""
+    if user is None or not (
+        crisis_rules.can_operate(shelter.room, user) or rules.can_host(shelter, user, Right.OPERATE)
+    ):
+        raise PermissionDenied(accounts_rules.DENIED_MESSAGES[Right.OPERATE])
+    stays = list(shelter.households.filter(is_superseded=False).exclude(name="").order_by("name_key", "pk"))
+    register.log_access(households=stays, user=user)
+    response = HttpResponse(exports.build_workbook(shelter, stays), content_type=xlsx_writer.CONTENT_TYPE)
+    return page_cache.mark_private(downloads.as_file(response, f"register-{shelter.pk}-{clock.today()}.xlsx"))
 
 
 def _build_unvalidated_draft(post: QueryDict) -> register.HouseholdDraft:

@@ -12,19 +12,19 @@ from boucle.before.plans.models import Activation, Plan, Scenario
 from boucle.during.crisis.models import Proposal, Worsening
 from boucle.during.crisis.sources.proposals import on_call, queries
 from boucle.foundation.core.open_items import Words
-from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.open_items.registry import Facts, ItemKind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 
 
-def list_kinds() -> list[Kind]:
+def list_kinds() -> list[ItemKind]:
     return [_declare_proposals(), _declare_worsenings()]
 
 
-def _declare_proposals() -> Kind:
+def _declare_proposals() -> ItemKind:
     """Each scenario gives one item, for its worst undecided proposal."""
     order = (F("cleared_at").desc(nulls_first=True), F("ended_at").desc(nulls_first=True), "-level", "-pk")
     worst = queries.select_undecided().filter(scenario=OuterRef("scenario")).order_by(*order).values("pk")[:1]
-    return Kind(
+    return ItemKind(
         name="proposal",
         label=gettext_lazy("Proposed scenarios"),
         records=Proposal.objects.select_related("scenario__plan"),
@@ -74,8 +74,8 @@ def _format_reason(reason: str, *, is_met: bool) -> str:
     return reason if is_met else _("%(reason)s (no longer the case)") % {"reason": reason}
 
 
-def _declare_worsenings() -> Kind:
-    return Kind(
+def _declare_worsenings() -> ItemKind:
+    return ItemKind(
         name="worsening",
         label=gettext_lazy("Worsening warnings"),
         records=Worsening.objects.select_related("situation__territory"),

@@ -31,7 +31,7 @@ def follow_alarms(request: HttpRequest) -> HttpResponseBase:
         raise PermissionDenied
     if not territory_ids:
         return JsonResponse({})
-    audience = alarms.Audience(territory_ids, parse_int(request.GET.get("exercise", ""), 0), get_language_code())
+    audience = alarms.Screens(territory_ids, parse_int(request.GET.get("exercise", ""), 0), get_language_code())
     opened = _list_opened(user, audience, request.GET.get("page", ""))
     if request.method == "POST":
         open_items_actions.record_opening(opened)
@@ -40,7 +40,7 @@ def follow_alarms(request: HttpRequest) -> HttpResponseBase:
     return JsonResponse({"poll": reverse("live:follow", args=[ticket]), "token": get_token(request) if opened else ""})
 
 
-def _list_opened(user: User, audience: alarms.Audience, path: str) -> list[Item]:
+def _list_opened(user: User, audience: alarms.Screens, path: str) -> list[Item]:
     """Somebody who cannot act on an emergency does not take it off the others' screens."""
     items = alarms.list_on_page(audience, path) if path else []
     return [item for item in items if rules.can(user, Right.OPERATE, territory_id=item.territory_id, theme_id=None)]

@@ -15,7 +15,7 @@ from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.actions import listing, reports, status
 from boucle.during.cases.engine.visits import MAX_UNANSWERED
-from boucle.during.cases.enums import CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseInstruction, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.mutual_aid import events
 from boucle.during.mutual_aid.enums import SAFE_OUTCOMES, Outcome
@@ -30,7 +30,7 @@ from boucle.foundation.situations.models import Situation
 STATE = ("outcome", "due_at", "unanswered", "urgent_after", "owner", "attention_at")
 
 
-def list_people(*, situation: Situation, people: Sequence[RegisteredPerson]) -> list[Case]:
+def add_people(*, situation: Situation, people: Sequence[RegisteredPerson]) -> list[Case]:
     """Put the people on the crisis's list, and ask for news of those whom no order tells to leave."""
     drafts = [
         listing.build_registered(situation, each.contact, each.phones, each.remarks, each.territory_id)
@@ -38,7 +38,7 @@ def list_people(*, situation: Situation, people: Sequence[RegisteredPerson]) -> 
     ]
     cases = listing.add_cases(situation=situation, drafts=drafts)
     roots = Case.objects.filter(pk__in={each.root_id for each in cases})
-    status.ask_again(cases=roots.exclude(instruction=Instruction.LEAVE), source=StatusSource.ROUND)
+    status.ask_again(cases=roots.exclude(instruction=CaseInstruction.LEAVE), source=StatusSource.ROUND)
     if to_visit := [each.pk for each in cases if not each.phones and each.status_at is None]:
         status.refresh(to_visit)
     return cases

@@ -21,8 +21,7 @@ def update_tasks(workshop: Workshop) -> None:
     for task in Task.objects.filter(card__step__workshop=workshop).select_related("card"):
         detail = prepend_verdict(task.detail, board.verdicts.get(task.card.pk))
         if detail != task.detail:
-            draft = tasks_actions.TaskDraft(title=task.title, role=task.role, due_at=task.due_at, detail=detail)
-            tasks_actions.update_task(task=task, draft=draft)
+            tasks_actions.set_detail(task=task, detail=detail)
 
 
 @site_language()

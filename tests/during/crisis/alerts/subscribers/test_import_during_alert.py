@@ -13,6 +13,8 @@ from tests import import_pages
 from tests.during.crisis.alerts.alerts_helpers import send
 from tests.factories import rooms
 
+pytestmark = pytest.mark.essential
+
 
 def import_numbers(crew, numbers):
     lines = ["Nom;Téléphone;Adresse", *(f"Anne Roux;06399800{each:02};{each} rue Haute" for each in numbers)]

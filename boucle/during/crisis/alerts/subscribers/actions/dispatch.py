@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Callable
 from functools import partial
-from typing import Any
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q
@@ -176,7 +175,7 @@ def _describe_email(alert: PublicAlert, text: AlertText) -> dict[str, str]:
     )
 
 
-def rewrite_unsent(alert: PublicAlert, **kwargs: Any) -> None:
+def rewrite_unsent(alert: PublicAlert) -> None:
     """Update the text of an alert's queued SMS and emails, after a shelter that the alert names closes or reopens."""
     if alerts_queries.get_zone(alert) is not None:
         instruct.rewrite_unsent(alert)

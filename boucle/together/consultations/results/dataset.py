@@ -10,13 +10,12 @@ from uuid import uuid5
 from django.db.models import Max, Min, QuerySet
 from django.utils.translation import gettext_lazy as _
 
+from boucle.commons.opendata.datasets import engine, shared
+from boucle.commons.opendata.datasets.engine import Dataset, Field, Row, Selection, Summary
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import cache_by_revision
-from boucle.site.catalogue import engine
-from boucle.site.catalogue.engine import Field, Row, Selection, Summary
-from boucle.site.catalogue.queries import contributions, shared
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.results import builders, report
@@ -37,7 +36,7 @@ Cell = tuple[str, str, str, str]  # section, item, measure, value
 
 
 def _select_closed(territory: Territory) -> QuerySet[Consultation]:
-    public = contributions.select_public("consultation", territory).filter(state__in=(State.PUBLISHED, State.ARCHIVED))
+    public = shared.select_public("consultation", territory).filter(state__in=(State.PUBLISHED, State.ARCHIVED))
     return Consultation.objects.filter(contribution__in=public, stage__in=(Stage.CLOSED, Stage.DECIDED))
 
 
@@ -90,3 +89,18 @@ def summarize(territory: Territory) -> Summary:
     )
     changed_at = max(filter(None, (dates["closed"], dates["edited"])), default=None)
     return Summary(None if changed_at else 0, dates["first"], changed_at)
+
+
+DATASET = Dataset(
+    "results",
+    _("Consultation results"),
+    _(
+        "The results of closed consultations as their public reports show them, one figure per row. Groups that "
+        "are too small to stay anonymous are left out."
+    ),
+    _("citizen participation, consultation, vote, results"),
+    "consultations:list",
+    FIELDS,
+    iter_rows,
+    summarize,
+)

@@ -1,0 +1,1 @@
+"""How an optional tool adds itself to the site, which never imports it."""
