@@ -151,6 +151,15 @@ def test_it_holds_the_files_to_deploy(environment: Path, tmp_path: Path) -> None
     assert (SOURCES / "deploy/Caddyfile").read_text() in said
 
 
+def test_it_holds_the_guides_and_their_pictures(link: str) -> None:
+    """They are in `docs/`, which the package reaches through symbolic links."""
+    origin = link[: link.index("/account/")]
+    page = requests.get(f"{origin}/guide/people/", headers={"Accept-Language": "fr"}, timeout=MAX_LENGTH).text
+    picture = page.partition('<img src="/static/site/guides/')[2].partition('"')[0]
+    assert "Donner un ordre" in page
+    assert requests.get(f"{origin}/static/site/guides/{picture}", timeout=MAX_LENGTH).content[8:12] == b"WEBP"
+
+
 def test_its_data_is_not_stored_beside_its_code(environment: Path, tmp_path: Path) -> None:
     asked = "from config import environment; print(environment._get_default_data_dir())"
     place = Path(run([str(environment / "bin/python"), "-c", asked], tmp_path, HOME=str(tmp_path)).strip())
