@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from django.db.models import Case, F, Q, When, prefetch_related_objects
+from django.db.models import Case, Exists, F, Q, Subquery, When, prefetch_related_objects
+from django.urls import reverse
 
 from boucle.before.plans import queries as plans_queries
 from boucle.before.plans.entries import presets
@@ -139,7 +140,11 @@ def get_public_content(place: Territory) -> PublicContent:
     plans = plans_queries.list_territory_plans(place).exclude(opened_at=None)
     if place.level != Level.COMMUNE:
         plans |= Plan.objects.filter(pk__in=plans_queries.list_inner_public_plans(place).values("pk"))
-    return PublicContent(plans.exists(), [link for plugin in list_plugins() for link in plugin.list_menu_links(place)])
+    shortcuts = [each for plugin in list_plugins() for each in plugin.shortcuts]
+    wanted = [Subquery(each.select_slugs(place)[:1]) for each in shortcuts]
+    has_plan, *slugs = Territory.objects.filter(pk=place.pk).values_list(Exists(plans), *wanted).get()
+    found = zip(shortcuts, slugs, strict=True)
+    return PublicContent(has_plan, [Link(each.label, reverse(each.route, args=[slug])) for each, slug in found if slug])
 
 
 @territories_queries.cache_by_revision

@@ -1,19 +1,20 @@
 """What the library, its kits, notebooks and research sessions add to the site."""
 
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from boucle.after.library.enums import ArticleType, NotebookPreset
 from boucle.after.library.models import Article, Draft, Notebook
 from boucle.after.library.notebooks.queries import list_notebooks
-from boucle.commons.plugins.registry import FirstStep, Link, MenuGroup, Method, Plugin, Tool, select_in
+from boucle.commons.plugins.registry import FirstStep, Link, MenuGroup, Method, Plugin, Shortcut, Tool, select_in
 from boucle.foundation.territories.models import Territory
 
 MAX_READINGS = 6
-PRESET_LABELS: dict[str, Any] = {NotebookPreset.KIT: _("Emergency kit"), NotebookPreset.PARENTS: _("Parents")}
 TOOLS = (
     Tool(
         "kit",
@@ -46,12 +47,10 @@ TOOLS = (
 )
 
 
-def _iter_menu_links(place: Territory) -> Iterator[Link]:
-    """The public kit and parents' space. A commune without its own gets its group's."""
-    public = Notebook.objects.filter(territory__inward__inside=place, is_open=True, preset__in=PRESET_LABELS)
-    nearest = dict(public.order_by("-territory__inward__distance").values_list("preset", "slug"))
-    for preset, slug in sorted(nearest.items()):
-        yield Link(PRESET_LABELS[preset], reverse("library:notebook", args=[slug]))
+def _select_slugs(preset: str, place: Territory) -> QuerySet[Notebook, Any]:
+    """A commune without its own kit or parents' space gets its group's."""
+    public = Notebook.objects.filter(territory__inward__inside=place, is_open=True, preset=preset)
+    return public.order_by("territory__inward__distance").values("slug")
 
 
 def _iter_readings(place: Territory) -> Iterator[Link]:
@@ -74,6 +73,9 @@ PLUGIN = Plugin(
             [Draft.objects.all(), Article.objects.filter(type=ArticleType.SESSION)],
         )
     ],
-    list_menu_links=_iter_menu_links,
+    shortcuts=[
+        Shortcut(_("Emergency kit"), "library:notebook", partial(_select_slugs, NotebookPreset.KIT)),
+        Shortcut(_("Parents"), "library:notebook", partial(_select_slugs, NotebookPreset.PARENTS)),
+    ],
     list_readings=_iter_readings,
 )

@@ -87,6 +87,14 @@ class Entry:
     needs_email: bool = False
 
 
+class Shortcut(NamedTuple):
+    """A link of the residents' menu, which is there only if the territory has published its page."""
+
+    label: Any  # lazy translation
+    route: str  # takes a slug
+    select_slugs: Callable[[Territory], QuerySet[Any, Any]]  # the first is used
+
+
 class Link(NamedTuple):
     label: Any  # text, or a lazy translation
     url: str
@@ -138,7 +146,7 @@ class Plugin:
     first_steps: Sequence[FirstStep] = ()
     main_menu: Sequence[Entry] = ()
     footer: Sequence[Entry] = ()
-    list_menu_links: Callable[[Territory], Iterable[Link]] = _list_nothing  # that depend on what is published
+    shortcuts: Sequence[Shortcut] = ()
     list_readings: Callable[[Territory], Iterable[Link]] = _list_nothing  # for the home page
     list_projects: Callable[[Territory], Iterable[Project]] = _list_nothing
     find_code_url: Callable[[str], str] = _open_nothing  # what a code from a letter or a screen opens, or ""

@@ -106,5 +106,5 @@ def _describe_last_exercise(place: Territory) -> Figure:
     label = _("Last exercise or activation")
     url = reverse("plans:managed_plans", args=[place.slug])
     if day is None:
-        return Figure(label, "–", url, note=_("None recorded"), tone="warning")
+        return Figure(label, "–", url, note=_("None recorded in a plan"), tone="warning")
     return Figure(label, formats.date_format(day, "j b"), url, unit=str(day.year))

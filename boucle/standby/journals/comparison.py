@@ -58,6 +58,7 @@ COLUMN_LABELS = {
         "heard reply note needs remarks known danger_text report_text": gettext_lazy("Note"),
         "room situation": gettext_lazy("Situation"),
         "shelter": gettext_lazy("Shelter"),
+        "pets": gettext_lazy("Pets"),
         "severity": gettext_lazy("Severity"),
         "urgency priority is_urgent is_rescue": gettext_lazy("Urgency"),
         "evacuated": gettext_lazy("People evacuated"),

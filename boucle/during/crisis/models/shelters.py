@@ -66,6 +66,7 @@ class Stay(Addressed):
     """One stay of a household in a shelter. `erase_households` later erases its personal fields."""
 
     TERRITORY_PATHS = ("shelter__room__situation__territory",)
+    all_pets: str  # set by `shelters.queries.add_all_pets`
 
     shelter = models.ForeignKey(Shelter, models.CASCADE, related_name="households")
     case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="stays")

@@ -62,7 +62,7 @@ def build_workbook(shelter: Shelter, stays: Iterable[Stay]) -> bytes:
 
 def _list_cells(stay: Stay) -> list[object]:
     times = map(_format_time, (stay.needs_met_at, stay.arrived_at, stay.left_at))
-    return [stay.name, stay.size, stay.left_behind, stay.phone, stay.address, stay.pets, stay.needs, *times]
+    return [stay.name, stay.size, stay.left_behind, stay.phone, stay.address, stay.all_pets, stay.needs, *times]
 
 
 def _format_time(moment: datetime | None) -> str:

@@ -1,5 +1,6 @@
 """Query shelters and their registers."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from django.db.models import (
@@ -312,3 +313,15 @@ def format_occupancy(shelter: Shelter) -> str:
     return ngettext("%(count)d person present", "%(count)d people present", shelter.occupancy) % {
         "count": shelter.occupancy
     }
+
+
+def add_all_pets(stays: Sequence[Stay]) -> None:
+    """Set `all_pets` on each: its own, and those of the lines that it replaced.
+
+    They are read rather than copied, so that they leave with their line when it is unlinked or erased.
+    """
+    earlier = Stay.objects.filter(replaced_by__in=stays).exclude(pets="").order_by("pk")
+    found = list(earlier.values_list("replaced_by", "pets"))
+    for stay in stays:
+        texts = [stay.pets, *(pets for kept_id, pets in found if kept_id == stay.pk)]
+        stay.all_pets = " / ".join(dict.fromkeys(filter(None, texts)))

@@ -7,6 +7,7 @@ import pytest
 from django.test import Client
 from python_calamine import CalamineWorkbook
 
+from boucle.during.cases.actions import links
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.crisis.models import RegisterAccess, Shelter, Stay
@@ -14,7 +15,7 @@ from boucle.during.crisis.people.actions import splits
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.workspace.actions import erasure
 from boucle.foundation.core import xlsx_writer
-from boucle.standby.journals import changes, former_rows
+from boucle.standby.journals import changes, comparison, former_rows
 from tests.during.crisis.shelters.shelters_helpers import arrive, open_typed
 from tests.factories import accounts, contributions, rooms
 from tests.factories.lesson_pages import client_for
@@ -58,6 +59,21 @@ def test_they_stay_when_one_of_the_family_is_reported_missing(crew, desk):
     case = Stay.objects.get().case
     splits.split_household(case=case, member=None, name="Hugo Martin", size=1, report=report, form_key=uuid4())
     assert Stay.objects.values_list("size", "pets").get() == (2, PETS)
+
+
+def test_a_household_registered_twice_shows_both_answers_until_it_is_unlinked(desk):
+    client, url = desk
+    arrive(client, url, "Durand Paul", pets="1 lapin")
+    later, earlier = Stay.objects.order_by("-pk")
+    links.link(case=later.case, other=earlier.case)
+    assert f"1 lapin / {PETS}" in read_main(client.get(url)).text
+    submit(client, url, f"Détacher du foyer n° {earlier.case_id} : Durand Paul")
+    assert sorted(Stay.objects.filter(is_superseded=False).values_list("pets", flat=True)) == ["1 lapin", PETS]
+    assert " / " + PETS not in read_main(client.get(url)).text
+
+
+def test_a_conflict_with_the_laptop_shows_both_answers():
+    assert comparison.COLUMN_LABELS["pets"] == "Animaux"
 
 
 def test_they_are_erased_with_the_name(desk):

@@ -191,10 +191,9 @@ def _replace(stay: Stay, repeated: list[Stay]) -> None:
         if other.needs and other.needs_met_at is None and other.needs not in kept.needs:
             kept.needs = f"{kept.needs}\n{other.needs}".strip()
             kept.needs_met_at = None
-        kept.pets = kept.pets or other.pets
         other.is_superseded, other.replaced_by, other.left_at = True, kept, other.left_at or kept.arrived_at
         other.save(update_fields=["is_superseded", "replaced_by", "left_at"])
-    kept.save(update_fields=["needs", "needs_met_at", "pets"])
+    kept.save(update_fields=["needs", "needs_met_at"])
     for shelter in shelters:
         register.recount(shelter, site_gettext("A household registered twice now counts once."), None)
 
