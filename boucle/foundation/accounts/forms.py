@@ -158,7 +158,7 @@ class InviteForm(PhoneForm, RightsForm):
         rights = self.fields["rights"]
         rights.required = False
         rights.initial = []
-        rights.help_text = _("Nothing ticked: a coordinator gets all your rights, and a referent the first three.")
+        rights.help_text = _("Nothing ticked: a coordinator gets all your rights, and a referent all but exporting.")
 
     @property
     def uses_advanced(self) -> bool:

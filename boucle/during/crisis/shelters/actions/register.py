@@ -65,7 +65,7 @@ class HouseholdDraft:
         when it is filled in.
         """
         later = (getattr(self, each.name) for each in fields(self) if not each.repr and each.name not in NOT_IN_KEY)
-        return (self, *filter(None, later))
+        return (self, *(value for value in later if value not in (None, "")))
 
     @property
     def may_be_in_danger(self) -> bool:
