@@ -98,4 +98,4 @@ def test_the_language_changes_from_the_foot_of_the_page(page: Page) -> None:
     places.only("Bron")
     page.goto("/guide/resident/")
     page.get_by_role("link", name="English").click()
-    assert page.get_by_role("heading", level=1).inner_text() == "Guide for residents"
+    assert page.get_by_role("heading", level=1).inner_text() == "Find help, offer it, take part"
