@@ -43,12 +43,13 @@ def desk(crew):
 def test_pets_are_shown_and_can_be_corrected(desk):
     client, url = desk
     assert PETS in read_main(client.get(url)).text
-    page = client.post(url, {"do": "edit", "household": Stay.objects.get().pk})
+    page = submit(client, url, "Modifier : Martin Léa")
     submit(client, page, "Enregistrer la correction", pets="1 chat")
     assert Stay.objects.get().pets == "1 chat"
 
 
 def test_a_correction_from_a_page_without_the_field_keeps_them(desk):
+    """Post as the last release's page did: no page renders that form today."""
     client, url = desk
     client.post(url, {"household": Stay.objects.get().pk, "form_key": uuid4(), "name": "Martin Léa", "size": 4})
     assert Stay.objects.values_list("size", "pets").get() == (4, PETS)

@@ -160,7 +160,7 @@ def has_unsubscribed(destination: str) -> bool:
 
 
 def list_unsubscribed(destinations: Collection[str]) -> set[str]:
-    """Return those for which `has_unsubscribed` is true."""
+    """Return the numbers and email addresses that unsubscribed, and have not subscribed again since."""
     by_digest = {compute_digest(each): each for each in destinations}
     digests = Suppression.objects.filter(digest__in=by_digest).values_list("digest", flat=True)
     left = {by_digest[digest] for digest in digests}
