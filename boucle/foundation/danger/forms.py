@@ -15,5 +15,5 @@ class DangerForm(forms.Form):
 
     @property
     def declares_danger(self) -> bool:
-        """Whether the user answered yes. A "no" must not overrule the detector, because people understate danger."""
+        """Whether the user answered yes. A "no" is no proof of the opposite, because people understate danger."""
         return self.cleaned_data.get("in_danger") == "yes"

@@ -29,7 +29,7 @@ def propose_via_api(
     idempotency_key: str = "",
 ) -> lifecycle_actions.ProposalResult:
     """Submit a contribution. Repeating a call with the same API key and `idempotency_key` creates nothing."""
-    is_urgent = kind == "initiative" and detector.may_be_in_danger(f"{content['title']}\n{content['text']}")
+    is_urgent = kind == "initiative" and detector.is_plain_danger(f"{content['title']}\n{content['text']}")
 
     def complete(proposed: lifecycle_actions.ProposalResult) -> None:
         messages_actions.send_receipt(contribution=proposed.contribution, path=build_follow_path(kind, proposed.secret))

@@ -51,6 +51,11 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
             self.add_error("email", _("Give an email or a telephone: referents may have a question. Never shown."))
         return data
 
+    def is_said_to_be_calm(self) -> bool:
+        """Whoever fills in a whole listing, with a way to reach them, says as much."""
+        has_contact = bool(self.cleaned_data.get("email") or self.cleaned_data.get("phone"))
+        return super().is_said_to_be_calm() or (has_contact and not self.declares_danger)
+
     def handle_missing_proof(self) -> None:
         """Require an email address if the browser sent no anti-spam proof of work. The user then confirms by email."""
         if not self.cleaned_data.get("email"):

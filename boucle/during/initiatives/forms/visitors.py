@@ -17,11 +17,24 @@ class FreeTextForm(DangerForm, GuardedForm):
 
     @cached_property
     def is_urgent(self) -> bool:
-        text = "\n".join(filter(None, map(self.cleaned_data.get, ("title", "text"))))
-        return self.declares_danger or detector.may_be_in_danger(text)
+        """Whether referents are alarmed.
+
+        The detector is not trained on listings, and flags a fifth of the calm ones. So its author's word outranks it,
+        unless the words leave little doubt.
+        """
+        if self.is_said_to_be_calm():
+            return detector.is_plain_danger(self._words)
+        return self.is_help_request()
+
+    def is_said_to_be_calm(self) -> bool:
+        return self.cleaned_data.get("in_danger") == "no"
 
     def is_help_request(self) -> bool:
-        return self.is_urgent
+        return self.declares_danger or detector.may_be_in_danger(self._words)
+
+    @property
+    def _words(self) -> str:
+        return "\n".join(filter(None, map(self.cleaned_data.get, ("title", "text"))))
 
 
 class ReportForm(FreeTextForm):
