@@ -130,6 +130,15 @@ def select_known(situation: Situation) -> QuerySet[Case]:
     return with_current(Case.objects.filter(_match_known(situation)), situation)
 
 
+def select_linkable(situation: Situation, case: Case) -> QuerySet[Case]:
+    """Select the rows that staff may say are this case: those that they know, and the lookalike that it asks about.
+
+    That one may be on the group's list alone. The group may not read a commune's names, so the commune must answer.
+    """
+    asked = select_current(situation).filter(pk=case.similar_to_id or 0).values("pk")
+    return with_current(Case.objects.filter(_match_known(situation) | Q(pk__in=asked)), situation)
+
+
 def select_findable(situation: Situation) -> QuerySet[Case]:
     """Select what a relative may be told: also the people of a crisis that closed during this one.
 

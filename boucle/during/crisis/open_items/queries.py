@@ -78,7 +78,7 @@ def list_open_items(
         size = limit and max(limit, min(count["urgent_count"], MAX_URGENT_SHOWN))
         stored += items.filter(kind=name).order_by("-is_urgent", "rank", *worklist.ORDER)[:size]
     situation_id = situation.pk if situation else None
-    rows = worklist.prepare_rows(ranking.load_rows(stored, situation_id), user)
+    rows = worklist.prepare_rows(ranking.load_rows(stored, situation_id), user, situation)
     groups = [
         ItemGroup(
             kind=name,

@@ -33,6 +33,7 @@ class RankedItem:
     is_elsewhere: bool  # it belongs to another crisis than the one that lists it
     is_to_rescue: bool = False  # its household, as its state says. Set by `worklist.add_households`.
     person: Person | None = None  # set by `readings.name_people`
+    is_read_only: bool = False  # its commune lets the reader see it, but not act. Set by `worklist.prepare_rows`.
     territory_name: str = ""  # set by `worklist.name_territories`
 
     @property

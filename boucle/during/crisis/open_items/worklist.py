@@ -93,10 +93,13 @@ def list_rows(
     """Pass `user` for a list outside any crisis, which may hold what their group keeps for their commune."""
     stored = list(items.filter(_match_tab(tab, clock.now())).order_by("list_rank", *ORDER)[offset : offset + limit])
     rows = ranking.load_rows(stored, situation.pk if situation else None, by_household=True)
-    return prepare_rows(rows, user)
+    return prepare_rows(rows, user, situation)
 
 
-def prepare_rows(rows: list[RankedItem], user: accounts_queries.AnyUser | None) -> list[RankedItem]:
+def prepare_rows(
+    rows: list[RankedItem], user: accounts_queries.AnyUser | None, situation: Situation | None
+) -> list[RankedItem]:
+    rows = _mark_read_only(rows, user, situation)
     rows = lead_to_readable_page(add_households(_withhold_titles(rows, user)), user)
     return name_territories(rows, list_visible_territory_ids(user)) if user and rows else rows
 
@@ -124,18 +127,29 @@ def lead_to_readable_page(rows: list[RankedItem], user: accounts_queries.AnyUser
     return [row if row.item.territory_id in own else replace(row, item=replace(row.item, url=url)) for row in rows]
 
 
+def _mark_read_only(
+    rows: list[RankedItem], user: accounts_queries.AnyUser | None, situation: Situation | None
+) -> list[RankedItem]:
+    """A list may mix territories where its reader operates with others that they only see.
+
+    A crisis's list without `user` is shared by its staff, who then have the rights of the crisis's territory.
+    """
+    own_id = situation.territory_id if situation else None
+    if (user is None and own_id is None) or all(row.stored.territory_id == own_id for row in rows):
+        return rows
+    acting: Any = [own_id]
+    if user is not None:
+        scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.OPERATE), theme=None)
+        acting = scopes.values("territory")
+    granting = select_granting(acting, accounts_queries.get_needed_access(Right.OPERATE))
+    operated = {each["inside"] for each in granting}
+    return [replace(row, is_read_only=not operated & {row.stored.territory_id, row.stored.commune_id}) for row in rows]
+
+
 def _withhold_titles(rows: list[RankedItem], user: accounts_queries.AnyUser | None) -> list[RankedItem]:
-    """Outside a crisis, a list may mix territories where its reader operates with others that they only see."""
     if viewer.hides_notes():
         return [_withhold_title(row) for row in rows]
-    if user is None or not any(row.item.discreet_title for row in rows):
-        return rows
-    scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.OPERATE), theme=None)
-    granting = Within.objects.granting(accounts_queries.get_needed_access(Right.OPERATE))
-    operated = set(granting.filter(outside__in=scopes.values("territory")).values_list("inside", flat=True))
-    return [
-        row if operated & {row.stored.territory_id, row.stored.commune_id} else _withhold_title(row) for row in rows
-    ]
+    return [_withhold_title(row) if user and row.is_read_only else row for row in rows]
 
 
 def _withhold_title(row: RankedItem) -> RankedItem:

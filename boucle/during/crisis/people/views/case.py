@@ -114,8 +114,14 @@ def _asks_counts(case: Case) -> bool:
     return case.kind == CaseKind.SITE and (is_evacuable or case.status in engine.AT_RISK)
 
 
+def _find_known_ids(ctx: RoomContext, cases: list[Case]) -> set[int]:
+    """Return the ids of the cases that have a page in this room."""
+    known = queries.select_known(ctx.room.situation).filter(pk__in=[each.pk for each in cases])
+    return set(known.values_list("pk", flat=True))
+
+
 def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
-    cases = queries.select_known(ctx.room.situation)
+    cases = queries.select_linkable(ctx.room.situation, case)
     events = timeline.list_events_and_attempts(case)
     merged = list(queries.with_current(case.merged.all(), ctx.room.situation))
     similar = list(cases.filter(Q(similar_to=case) | Q(pk=case.similar_to_id or 0), merged_into=None))
@@ -131,6 +137,7 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
         "remarks": list(dict.fromkeys(each.remarks for each in (case, *merged) if each.remarks)),
         "members": list(map(display.Row, [case, *(each for each in merged if _says_who(each))])),
         "similar": list(map(display.Row, similar)),
+        "known_ids": _find_known_ids(ctx, similar),
         "requests": channels.list_similar_requests(case),
         "events": events,
         "notes": list(queries.select_unread_notes(case)),
@@ -173,7 +180,7 @@ def act_on_case(request: HttpRequest, ctx: RoomContext, pk: int, verb: str) -> H
     other_id = get_post_int(request, "other")
 
     def get_other() -> Case:
-        if (other := queries.select_known(ctx.room.situation).filter(pk=other_id).first()) is None:
+        if (other := queries.select_linkable(ctx.room.situation, case).filter(pk=other_id).first()) is None:
             raise NotAllowedError(_("No entry of this list has that number."))
         return other
 

@@ -1,0 +1,93 @@
+"""Whatever rights a commune gives its group, each question between their rooms has somebody who can answer it."""
+
+from uuid import uuid4
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+from lxml import html
+
+from boucle.during.cases import queries as cases_queries
+from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.enums import CaseKind, StatusSource
+from boucle.during.crisis import actions
+from boucle.during.crisis.group import queries
+from boucle.during.crisis.people.actions import new_cases
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories.enums import GroupAccess
+from tests import scenes
+from tests.factories import groups, situations
+from tests.html_forms import list_forms, submit
+
+pytestmark = pytest.mark.django_db
+RIGHTS = [GroupAccess.FIGURES, GroupAccess.NAMES, GroupAccess.ACT]
+SECRET_PHONE = "0639980004"
+
+
+@scenes.scene
+def hosting():
+    made = groups.hosting()
+    for each in (made.bron, made.group):
+        actions.get_or_create_room(situations.situation(each.place, by=each.lead, name="Inondation"))
+    return made
+
+
+def crisis(of):
+    return of.place.situations.get()
+
+
+def visit(of):
+    client = Client()
+    client.force_login(of.lead)
+    return client
+
+
+def record(of, status, *, address="", phone=""):
+    draft = new_cases.CaseDraft(kind=CaseKind.HOUSEHOLD, name="Paul Blanc", size=1, address=address, phone=phone)
+    report = Report(source=StatusSource.STAFF, status=status, user=of.lead)
+    return new_cases.add_case(situation=crisis(of), draft=draft, report=report, form_key=uuid4())
+
+
+def open_cases(of):
+    listed = cases_queries.select_cases(crisis(of))
+    return [visit(of).get(reverse("crisis:party", args=[crisis(of).pk, each.pk])) for each in listed]
+
+
+def find_answer(of, verb):
+    """Return the path of the button that answers the question, and its page."""
+    for page in open_cases(of):
+        for form in list_forms(page):
+            paths = [form.node.get("action", ""), *form.node.xpath(".//@formaction")]
+            if found := [path for path in paths if path.endswith(f"/{verb}/")]:
+                return found[0], page
+    pytest.fail(f"No page of {of.place} asks whether they are the same person.")
+
+
+@pytest.mark.parametrize("access", RIGHTS)
+@pytest.mark.parametrize("is_group_first", [False, True])
+@pytest.mark.parametrize("address", ["", "2 rue des Tilleuls, Bron"])
+@pytest.mark.parametrize(("verb", "missing"), [("link", 1), ("unlink", 2)])
+def test_the_commune_can_settle_a_lookalike_of_its_groups_list(hosting, access, is_group_first, address, verb, missing):
+    territories_actions.set_group_access(commune=hosting.bron.place, access=access)
+    calls = [(hosting.bron, {"phone": SECRET_PHONE}), (hosting.group, {"address": address})]
+    for room, details in reversed(calls) if is_group_first else calls:
+        record(room, "missing", **details)
+    assert queries.load_event(crisis(hosting.group)).doubts == 1
+    if access == GroupAccess.FIGURES:
+        assert not any("39 98 00 04" in page.text for page in open_cases(hosting.group))
+    path, page = find_answer(hosting.bron, verb)
+    submit(visit(hosting.bron), page, path)
+    event = queries.load_event(crisis(hosting.group))
+    assert (event.total.missing, event.doubts) == (missing, 0)
+
+
+@pytest.mark.parametrize("access", RIGHTS[1:])
+@pytest.mark.parametrize("route", ["crisis:signals", "crisis:board", "crisis:people", "crisis:open_items"])
+def test_a_group_is_asked_to_handle_only_what_it_may_act_on(hosting, access, route):
+    territories_actions.set_group_access(commune=hosting.bron.place, access=access)
+    record(hosting.bron, "help")
+    room = crisis(hosting.bron if route == "crisis:people" else hosting.group)
+    page = visit(hosting.group).get(reverse(route, args=[] if route == "crisis:open_items" else [room.pk]))
+    assert "Paul Blanc" in page.text
+    buttons = [each.text_content().strip() for each in html.fromstring(page.text).xpath("//main//a")]
+    assert ("Traiter" in buttons) == (access == GroupAccess.ACT)
