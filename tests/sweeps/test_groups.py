@@ -1,4 +1,4 @@
-"""Whatever rights a commune gives its group, each question between their rooms has somebody who can answer it."""
+"""Between a group and its communes, each question has somebody who can answer it, and no instruction strays."""
 
 from uuid import uuid4
 
@@ -13,6 +13,7 @@ from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.crisis import actions
 from boucle.during.crisis.group import queries
 from boucle.during.crisis.people.actions import new_cases
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.enums import GroupAccess
 from tests import scenes
@@ -91,3 +92,27 @@ def test_a_group_is_asked_to_handle_only_what_it_may_act_on(hosting, access, rou
     assert "Paul Blanc" in page.text
     buttons = [each.text_content().strip() for each in html.fromstring(page.text).xpath("//main//a")]
     assert ("Traiter" in buttons) == (access == GroupAccess.ACT)
+
+
+def read_public_pages(place):
+    """Return the text of each page of a commune within two links of its home page, by URL."""
+    visitor = Client()
+    start = f"/t/{place.slug}/"
+    pages = {start: visitor.get(start)}
+    for _depth in range(2):
+        shown = [page for page in pages.values() if page.get("Content-Type", "").startswith("text/html") and page.text]
+        links = {each.partition("#")[0] for page in shown for each in html.fromstring(page.text).xpath("//a/@href")}
+        pages |= {url: visitor.get(url) for url in links - pages.keys() if url.startswith(start)}
+    return {url: page.text for url, page in pages.items() if not page.streaming and "pdf" not in page["Content-Type"]}
+
+
+@pytest.mark.parametrize("is_ticked", [False, True])
+def test_a_groups_instructions_show_only_in_the_communes_that_its_crisis_names(hosting, is_ticked):
+    flood = crisis(hosting.group)
+    flood.communes.set([hosting.collonges.place if is_ticked else hosting.limonest.place])
+    Situation.objects.filter(pk=flood.pk).update(banner="Repère du bandeau", instructions=["Repère de la consigne"])
+    territories_actions.bump_revisions(territory_ids=[flood.territory_id])
+    pages = read_public_pages(hosting.collonges.place)
+    assert len(pages) > 5
+    instructed = [url for url, text in pages.items() if "Repère d" in text]
+    assert bool(instructed) == is_ticked, instructed

@@ -15,6 +15,8 @@ from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.models import Case
 from boucle.during.crisis.actions import get_or_create_room
 from boucle.during.crisis.alerts import banner
+from boucle.during.crisis.alerts.actions import reminders
+from boucle.during.crisis.alerts.queries import build_reminder_uid
 from boucle.during.crisis.alerts.subscribers import web_push
 from boucle.during.crisis.alerts.subscribers.actions import dispatch, push
 from boucle.during.crisis.alerts.subscribers.preview import preview_audience
@@ -446,3 +448,36 @@ def test_a_groups_return_sends_nobody_home_whom_their_commune_keeps_in(db, stayi
     assert "ne rentrez pas encore" in said and ("pouvez rentrer" in said) == may_go_home
     for path in ("", "alerts/"):
         assert may_go_home or "pouvez rentrer" not in Client().get(f"/t/{site.bron.place.slug}/{path}").text
+
+
+@pytest.mark.parametrize(
+    ("before", "meanwhile", "may_go_home"),
+    [("leave four", "stay four", False), ("leave four, stay four", "end 1", True)],
+)
+def test_a_return_follows_the_orders_that_changed_while_it_awaited_approval(
+    db, gateway, monkeypatch, before, meanwhile, may_go_home
+):
+    town = Town(monkeypatch)
+    for step in before.split(", "):
+        town.play(step)
+    kept = {"lifted": []} if "stay" in before else {}
+    draft = orders.draft_return(town.mayor, town.given[0].zone, **kept)
+    town.play(meanwhile)
+    steps = orders.approve(town.mayor, draft).texts[0]["steps"]
+    assert len(steps) == 1
+    assert ("pouvez rentrer" in steps[0], "ne rentrez pas encore" in steps[0]) == (may_go_home, not may_go_home)
+
+
+def test_staff_are_not_asked_to_renew_an_order_that_holds_nobody(db, gateway, monkeypatch):
+    town = Town(monkeypatch)
+    for step in ("stay four", "stay lavoir", "leave four"):
+        town.play(step)
+    log = town.crew.room.entries
+    alerts = [each.zone.alerts.get() for each in town.given]
+    with clock.freeze(max(each.expires_at for each in alerts) - timedelta(minutes=1)):
+        reminders.log_expiring_alerts()
+        assert [log.filter(uid=build_reminder_uid(each)).count() for each in alerts] == [0, 1, 1]
+        town.mayor.force_login(town.crew.mayor)
+        town.play("end-alone 2")
+        reminders.log_expiring_alerts()
+    assert log.filter(uid=build_reminder_uid(alerts[0])).count() == 1

@@ -8,7 +8,7 @@ from lxml import html
 
 from boucle.after.recovery.models import VictimFile
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Team
+from boucle.during.crisis.models import Shelter, Team
 from boucle.foundation.core import clock
 from tests import tiers
 from tests.html_forms import submit
@@ -77,11 +77,21 @@ def test_the_next_order_lists_a_household_where_it_is_rehoused(ledger, lodging, 
 
 
 def test_an_order_does_not_list_a_household_that_is_rehoused_elsewhere(ledger):
-    rehouse(ledger, "relatives", "chez sa sœur à Nice")
+    rehouse(ledger, "relatives", f"chez sa sœur, 8 {ledger.streets[2]}")
     with after(3):
         close(ledger)
     with in_an_hour():
         assert evacuate_in_next_crisis(ledger, ledger.streets[1]) == {}
+
+
+def test_a_lodging_that_names_no_street_is_an_address_to_check(ledger):
+    rehouse(ledger, "temporary", "Gîte communal")
+    with after(3):
+        close(ledger)
+    with in_an_hour():
+        assert evacuate_in_next_crisis(ledger, ledger.streets[1]) == {}
+        page = ledger.secretary.get(reverse("crisis:unplaced", args=[ledger.crisis.pk]))
+        assert "Collard" in page.text and "Gîte communal" in page.text
 
 
 def test_a_household_that_is_rehoused_during_its_crisis_is_asked_again_and_counts_once(ledger):
@@ -137,3 +147,15 @@ def test_the_next_order_keeps_a_households_size_and_tells_of_its_casualty(ledger
         case = Case.objects.get(situation=ledger.crisis, name=resident.name)
         page = ledger.secretary.get(reverse("crisis:party", args=[ledger.crisis.pk, case.pk]))
         assert "hôpital de Menton" in page.text
+        [sheet] = [words for _title, words in staff.read_sheet(ledger.town, ledger.crisis) if resident.name in words]
+        assert "pas à son domicile aux dernières nouvelles" in sheet and "Menton" not in sheet
+
+
+def test_a_shelter_that_closes_inside_a_zone_takes_no_more_arrivals(ledger):
+    with after(1):
+        doors.give(ledger, (ledger.streets[3], ""), shelter="none")
+    shelter = Shelter.objects.get()
+    with after(2):
+        staff.close_shelter(ledger.town, shelter)
+        page = ledger.secretary.get(reverse("crisis:shelter", args=[ledger.crisis.pk, shelter.pk]))
+    assert "Ce centre est fermé" in page.text and "Ne refusez personne" not in page.text

@@ -131,29 +131,39 @@ def list_overtaken(order: Zone) -> list[Zone]:
     return [each for each in lesser if area.covers(zone_areas.build_zone_area(each))]
 
 
-def add_stay_steps(texts: list[dict[str, Any]], order: Zone, proposal: Proposal) -> list[dict[str, Any]]:
-    """Some homes may be under another order, to stay in, so the return says not to go back there yet.
+def set_stay_steps(end: PublicAlert, order: Zone, proposal: Proposal) -> None:
+    """Make a return say not to go back yet to the homes that are now under another order, to stay in.
 
-    If they all are, it does not say that anybody may go home.
+    If they all are, it does not say that anybody may go home. It replaces what an earlier call wrote.
     """
+    if not order.is_evacuation:
+        return
     released = Zone(room=order.room)
     released.set_stretches(split_streets(order, proposal.kept_streets)[1])
     released.geometry = order.geometry
     released.is_drawn = order.is_drawn
     confined = _list_overlapping(order.room, released, ZoneKind.CONFINED)
     staying = [each for each in confined if each.pk not in proposal.lifted_ids]
-    if not (order.is_evacuation and staying):
-        return texts
-    where = ", ".join(each.where for each in staying)
-    dropped = [phrases.GO_HOME] if _is_wholly_held(released, by=staying) else []
-    for text in texts:
-        go_home = phrases.list_step_labels(dropped, text["language"])
-        [inside] = phrases.list_step_labels(["inside"], text["language"])
-        stay_away = phrases.get_phrase("stay_away", text["language"])
-        step = phrases.join_with_colon(where, f"{inside} {stay_away}", text["language"])
-        text["steps"] = [*(each for each in text["steps"] if each not in go_home), step]
-        text["general_steps"] = [step]  # a household's own message has its own instruction instead
-    return texts
+    for text in end.texts:
+        _remove_stay_step(text)
+        if staying:
+            _add_stay_step(text, staying, is_wholly_held=_is_wholly_held(released, by=staying))
+
+
+def _remove_stay_step(text: dict[str, Any]) -> None:
+    if former := text.pop("general_steps", None):
+        go_home = phrases.list_step_labels([phrases.GO_HOME], text["language"])
+        text["steps"] = [*go_home, *(each for each in text["steps"] if each not in (*go_home, *former))]
+
+
+def _add_stay_step(text: dict[str, Any], staying: Sequence[Zone], *, is_wholly_held: bool) -> None:
+    language = text["language"]
+    dropped = phrases.list_step_labels([phrases.GO_HOME] if is_wholly_held else [], language)
+    [inside] = phrases.list_step_labels(["inside"], language)
+    stay_away = phrases.get_phrase("stay_away", language)
+    step = phrases.join_with_colon(", ".join(each.where for each in staying), f"{inside} {stay_away}", language)
+    text["steps"] = [*(each for each in text["steps"] if each not in (*dropped, step)), step]
+    text["general_steps"] = [step]  # a household's own message has its own instruction instead
 
 
 def _is_wholly_held(zone: Zone, by: Sequence[Zone]) -> bool:

@@ -16,7 +16,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.enums import CaseInstruction, CaseKind, CaseOrigin, CaseStatus, StatusSource
-from boucle.during.cases.models import Case
+from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import AlertSubscriber, Message
@@ -182,16 +182,20 @@ def find_doubted_ids(situation_id: int) -> frozenset[int]:
 
 
 def add_hints(situation: Situation, doors: Sequence[Door]) -> None:
-    """Say at each door, or each of its flats, who pressed 1, whose SMS is unread, and who chose another language.
+    """Say at each door or flat who pressed 1, whose SMS is unread, who was away, and who chose another language.
 
-    It takes two queries, however many doors there are. Teams do not get the SMS's words, which may be about anybody.
+    It takes three queries, however many doors there are. Teams get neither the SMS's words, which may be about anybody,
+    nor the reason for an absence, which may be a stay in hospital.
     """
     homes = [home for door in doors for home in door.flats or [door]]
     numbers = {number for home in homes for number in _list_numbers(home)}
     unread = _find_unread_senders(situation) if numbers else set()
     languages = _map_other_languages(situation, numbers)
+    away_ids = _find_away_ids([case for home in homes for case in home.cases])
     for home in homes:
         own = _list_numbers(home)
+        if any(each.pk in away_ids for each in home.cases):
+            home.hints.append(_("Was not living at home at the last news: ask the crisis team."))
         if any((each.status, each.source) == (CaseStatus.WARNED, StatusSource.VOICE) for each in home.cases):
             home.hints.append(_("Heard the automatic call, and pressed 1."))
         if not unread.isdisjoint(own):
@@ -214,6 +218,13 @@ def list_streets(situation: Situation, names: list[str] | None = None) -> list[d
 
 def _list_numbers(door: Door) -> list[str]:
     return [number for case in door.cases for number in case.phones.splitlines()]
+
+
+def _find_away_ids(cases: Sequence[Case]) -> set[int]:
+    """Find those of whom the order noted an earlier crisis's absence, and of whom there has been no news since."""
+    unheard = [each.pk for each in cases if each.name and each.source in ("", StatusSource.ORDER)]
+    notes = StatusUpdate.objects.filter(case__in=unheard, source=StatusSource.ORDER, status="", is_notified=None)
+    return set(notes.values_list("case", flat=True))
 
 
 def _find_unread_senders(situation: Situation) -> set[str]:

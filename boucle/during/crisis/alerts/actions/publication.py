@@ -202,7 +202,7 @@ def build_cancel_draft(
     proposal = Proposal(order.kind, kept_streets=list(kept_streets), lifted_ids=list(lifted_ids)) if order else None
     return replace(
         _copy_draft(alert),
-        texts=proposals.add_stay_steps(texts, order, proposal) if order and proposal else texts,
+        texts=texts,
         expires_at=initial_data.compute_expiry(initial_data.ALL_CLEAR_HOURS),
         steps=[initial_data.get_end_step(order or alert.zone)],
         streets=streets,
@@ -368,6 +368,7 @@ def _prepare_order(alert: PublicAlert, proposal: Proposal | None) -> Proposal | 
         alert.exclusions = [*alert.exclusions, *evacuations.list_contradicted(alert)]
     if alert.type == CapMessageType.CANCEL and alert.zone is not None:
         proposals.name_what_ends(alert, alert.zone)
+        proposals.set_stay_steps(alert, alert.zone, proposal or Proposal(alert.zone.kind))
     return proposal
 
 

@@ -5,7 +5,7 @@ from uuid import uuid5
 from django.db.models import Exists
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis.alerts import queries
+from boucle.during.crisis.alerts import proposals, queries
 from boucle.during.crisis.enums import CapMessageType, EntryKind, Priority
 from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.log.actions import entries
@@ -29,7 +29,7 @@ def log_expiring_alerts() -> int:
 
 def _log_renewal_reminder(alert: PublicAlert) -> bool:
     uid = queries.build_reminder_uid(alert)
-    if LogEntry.objects.filter(uid=uid).exists():
+    if LogEntry.objects.filter(uid=uid).exists() or _holds_nobody(alert):
         return False
     text = _("Expiry of the alert “%(what)s”: %(time)s. Renew it or end it.") % {
         "what": alert.texts[0]["headline"],
@@ -42,12 +42,20 @@ def _log_renewal_reminder(alert: PublicAlert) -> bool:
     return True
 
 
+def _holds_nobody(alert: PublicAlert) -> bool:
+    """Return whether it gives a lesser order whose whole area must leave. Residents do not see such an order."""
+    if alert.zone is None or alert.zone.is_evacuation:
+        return False
+    evacuations = queries.select_orders_in_force(alert.room.situation)
+    return any(alert.zone in proposals.list_overtaken(each) for each in evacuations)
+
+
 def _log_expiry(alert: PublicAlert) -> bool:
     """Log the alert's expiry once, and refresh the pages that show the alert. The renewal reminder stays open."""
+    _log_renewal_reminder(alert)  # the worker may have been down, or an evacuation have covered it, until now
     uid = uuid5(alert.uid, "end")
     if LogEntry.objects.filter(uid=uid).exists():
         return False
-    _log_renewal_reminder(alert)  # the worker may have been down until now
     text = _("The alert “%(what)s” has expired. The public sees it as the last instruction until it is ended.")
     text %= {"what": alert.texts[0]["headline"]}
     draft = entries.EntryDraft(text, uid=uid, sender="Boucle")

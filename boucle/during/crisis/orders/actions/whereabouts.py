@@ -17,15 +17,18 @@ from boucle.foundation.territories.addresses.values import Address
 
 
 def iter_victims(impact: Impact, found: list[Found]) -> Iterator[Found]:
-    """Those whom only a victim's file places in the zone, at home or where they are rehoused."""
+    """Those whom only a victim's file places in the zone, or perhaps in it, at home or where they are rehoused."""
     numbers = {number for draft, _cannot_leave in found for number in draft.phones.splitlines()}
     keys = {draft.key for draft, _cannot_leave in found}
     situation = impact.zone.room.situation
     for case, size, place in (each for find in registry.SLEEPER_FINDERS for each in find(situation)):
         is_listed_at_home = not place and (case.key in keys or not numbers.isdisjoint(case.phones.splitlines()))
         address = reader.read_address(place, case.territory) if place else case.location
-        if case.name and not is_listed_at_home and impact.judge(address) and not _is_guest(situation, case, place):
-            yield _build_household(situation, case, address, size or _get_size(case)), False
+        verdict = impact.judge(address) if case.name and (place or case.address) else False
+        if verdict is not False and not is_listed_at_home and not _is_guest(situation, case, place):
+            draft = _build_household(situation, case, address, size or _get_size(case))
+            draft.is_unlocated = verdict is None
+            yield draft, False
 
 
 def iter_former(impact: Impact, found: list[Found]) -> Iterator[Found]:

@@ -94,6 +94,7 @@ def team_sheet(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseB
         contacts=[line.member.contact for line in roster.lines], reader=ctx.user, is_live=True
     )
     waiting = [door for door in doors.list_doors(list(queries.select_doors(situation, team.streets))) if door.is_open]
+    doors.add_hints(situation, waiting)
     cases = [case for door in waiting for case in door.cases]
     access.log_access(situation=situation, cases=cases, user=ctx.user)
     context = {
