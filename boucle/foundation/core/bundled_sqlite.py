@@ -4,8 +4,9 @@ pysqlite3 derives from an older version of that module, and compiles SQLite with
 imports this file: everything else imports `sqlite3`.
 """
 
+import sqlite3
 from collections import OrderedDict
-from functools import partial
+from functools import cached_property, partial
 from typing import Any
 
 from pysqlite3 import dbapi2
@@ -17,6 +18,8 @@ PRAGMAS = (
     # Under any limit, ANALYZE stores no samples of indexed values. With samples, a query is planned again at each run.
     "PRAGMA analysis_limit=1000000000",
 )
+# The limits that Django asks for, with the compile option that sets each.
+LIMIT_OPTIONS = {sqlite3.SQLITE_LIMIT_VARIABLE_NUMBER: "MAX_VARIABLE_NUMBER", sqlite3.SQLITE_LIMIT_COLUMN: "MAX_COLUMN"}
 
 
 class Connection(dbapi2.Connection):  # type: ignore[misc]  # pysqlite3 has no types
@@ -38,6 +41,10 @@ class Connection(dbapi2.Connection):  # type: ignore[misc]  # pysqlite3 has no t
             self._statements.popitem(last=False)
         return statement
 
+    def getlimit(self, category: int) -> int:
+        """Return a limit, by which Django sizes its bulk writes. pysqlite3 can neither read nor lower one."""
+        return int(self._compile_options[LIMIT_OPTIONS[category]])
+
     def rollback(self) -> None:
         """Roll back, and leave open cursors readable. pysqlite3 resets them, which breaks a loop on `iterator()`."""
         if self.in_transaction:
@@ -54,6 +61,11 @@ class Connection(dbapi2.Connection):  # type: ignore[misc]  # pysqlite3 has no t
             if str(error) in DAMAGE_MESSAGES:
                 raise dbapi2.DatabaseError(str(error)) from error
             raise
+
+    @cached_property
+    def _compile_options(self) -> dict[str, str]:
+        options = (option.partition("=") for (option,) in self.execute("PRAGMA compile_options").fetchall())
+        return {name: value for name, _sign, value in options}
 
 
 NAMES: dict[str, Any] = {name: value for name, value in vars(dbapi2).items() if not name.startswith("_")}

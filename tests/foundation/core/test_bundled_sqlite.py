@@ -1,9 +1,13 @@
 """Where pysqlite3 differs from the standard module on Debian's library, the adapter removes the difference."""
 
+import _sqlite3
 import gc
+import sqlite3
 from contextlib import closing
+from pathlib import Path
 
 import pytest
+from django.db.backends import sqlite3 as django_backend
 
 pytest.importorskip("pysqlite3", reason="it has no wheel for this platform")
 
@@ -88,3 +92,23 @@ def test_a_backup_tells_a_damaged_file_from_one_that_cannot_be_written(database,
             database.backup(copy)
         raised.append(error.type.__name__)
     assert raised == ["DatabaseError", "OperationalError"]
+
+
+def test_a_statement_takes_as_many_parameters_as_the_limit_says_and_no_more(database):
+    limit = database.getlimit(sqlite3.SQLITE_LIMIT_VARIABLE_NUMBER)
+    database.execute(f"SELECT ?{limit}", [0] * limit)
+    with pytest.raises(database.OperationalError):
+        database.execute(f"SELECT ?{limit + 1}", [0] * (limit + 1))
+
+
+def test_a_result_has_as_many_columns_as_the_limit_says_and_no_more(database):
+    columns = ["1"] * database.getlimit(sqlite3.SQLITE_LIMIT_COLUMN)
+    database.execute(f"SELECT {', '.join(columns)}")
+    with pytest.raises(database.OperationalError):
+        database.execute(f"SELECT 1, {', '.join(columns)}")
+
+
+def test_django_calls_no_method_that_the_adapter_lacks():
+    source = "".join(path.read_text("utf-8") for path in Path(django_backend.__file__).parent.glob("*.py"))
+    lacking = set(dir(_sqlite3.Connection)) - set(dir(bundled_sqlite.Connection))
+    assert {name for name in lacking if f".{name}(" in source} == set()

@@ -105,6 +105,22 @@ def test_the_doctor_names_the_library(machine: list[str], source: str, is_warned
     assert ("WAL-reset" in printed) == is_warned
 
 
+@pytest.mark.slow
+@WITH_PYSQLITE3
+def test_a_site_is_created_and_backed_up_on_the_bundled_library(tmp_path: Path) -> None:
+    """A Python that has its own recent SQLite runs no other test of the ORM on pysqlite3."""
+    printed = run_python(
+        tmp_path,
+        OLD_SYSTEM,
+        "from config import cli",
+        "cli.run_command(['start', '--only-make', '--territory', '87085', '--email', 'mairie@boucle.example'])",
+        "cli.run_command(['backup'])",
+        "from boucle.foundation.territories.models import Territory",
+        "print(sqlite3.Error.__module__, Territory.objects.open().get().name)",
+    )
+    assert printed.splitlines()[-1] == "pysqlite3.dbapi2 Limoges"
+
+
 def list_declarations() -> list[Requirement]:
     """The lines that ask for pysqlite3, in the package and in both lock files."""
     lines = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]["dependencies"]
