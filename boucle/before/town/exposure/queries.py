@@ -1,7 +1,6 @@
 """List a territory's hazard zones and past disasters."""
 
 import hashlib
-import math
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -15,7 +14,7 @@ from django.utils.translation import gettext as _
 from boucle.before.town.models import Disaster, HazardZone, Risk
 from boucle.before.town.records.queries import select_records
 from boucle.foundation.situations.enums import Hazard
-from boucle.foundation.territories.addresses.coverage import METRES_PER_DEGREE
+from boucle.foundation.territories.engine import distances
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import KnownRisk, Outline, Territory, Within
 from boucle.foundation.territories.queries import select_granting_ids
@@ -68,11 +67,10 @@ def draw_limit(town: Territory) -> Any:
     Without its border, it is a circle wide enough for a long and narrow commune.
     """
     if border := Outline.objects.filter(territory=town).values_list("geometry", flat=True).first():
-        return shapely.geometry.shape(border).buffer(BORDER_MARGIN_METRES / METRES_PER_DEGREE, quad_segs=2)
+        return distances.grow(shapely.geometry.shape(border), BORDER_MARGIN_METRES, quad_segs=2)
     if town.lat is None or town.lon is None or not town.radius:
         return None
-    circle = shapely.Point(town.lon, town.lat).buffer((RADII * town.radius + BORDER_MARGIN_METRES) / METRES_PER_DEGREE)
-    return shapely.affinity.scale(circle, xfact=1 / math.cos(math.radians(town.lat)))
+    return distances.draw_disc(town.lat, town.lon, RADII * town.radius + BORDER_MARGIN_METRES)
 
 
 def touches(geometry: dict[str, Any], limit: Any) -> bool:

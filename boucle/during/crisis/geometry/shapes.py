@@ -7,8 +7,9 @@ import numpy as np
 import shapely
 
 from boucle.during.crisis.geometry import areas
+from boucle.foundation.territories.engine import distances
 
-METRE = 1 / 111_195  # in degrees of latitude
+METRE = 1 / distances.METRES_PER_DEGREE  # in degrees of latitude
 MARGIN_METRES = 50  # the same as for alerts: an address is a point, and a drawing is rough
 ROAD_HALF_WIDTH_METRES = 10
 HAZARD_TOLERANCE_METRES = 5
@@ -42,7 +43,7 @@ def load_shape(geometry: Mapping[str, Any]) -> Shape:
 
 
 def add_margin(shape: Shape) -> Shape:
-    grown = shape.buffer(MARGIN_METRES * METRE, quad_segs=4)
+    grown = distances.grow(shape, MARGIN_METRES)
     shapely.prepare(grown)
     return grown
 
@@ -59,7 +60,7 @@ def format_alert_polygon(shape: Shape) -> str:
         return areas.format_ring(shape)
     if shape.area:
         return areas.normalize_rings(areas.join_rings(areas.format_polygons([shapely.geometry.mapping(shape)])))
-    covering = shape.buffer(ROAD_HALF_WIDTH_METRES * METRE, quad_segs=1)
+    covering = distances.grow(shape, ROAD_HALF_WIDTH_METRES, quad_segs=1)
     if covering.geom_type != "Polygon" or len(covering.exterior.coords) > areas.MAX_POINTS:
         covering = covering.convex_hull
     return areas.format_ring(covering if len(covering.exterior.coords) <= areas.MAX_POINTS else covering.envelope)

@@ -14,6 +14,7 @@ from django.db.models import Q, QuerySet
 from boucle.foundation.territories import queries
 from boucle.foundation.territories.addresses import coverage, stored, tokens
 from boucle.foundation.territories.addresses.values import Address, Point, Precision, Stretch
+from boucle.foundation.territories.engine import distances
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
@@ -93,8 +94,7 @@ class Area:
     @cached_property
     def outline(self) -> Any:
         """The drawing with its margin."""
-        margin = self.margin_metres / coverage.METRES_PER_DEGREE
-        outline = self.drawing.buffer(margin, quad_segs=4) if margin else self.drawing
+        outline = distances.grow(self.drawing, self.margin_metres) if self.margin_metres else self.drawing
         shapely.prepare(outline)
         return outline
 
@@ -269,4 +269,4 @@ def _build_points(houses: list[Address]) -> Any:
 def _is_near(shape: Any, point: Point | None, metres: int) -> bool:
     if shape is None or point is None:
         return False
-    return bool(shapely.dwithin(shape, shapely.Point(point[1], point[0]), metres / coverage.METRES_PER_DEGREE))
+    return bool(distances.draw_disc(*point, metres).intersects(shape))

@@ -14,12 +14,12 @@ from django.db.models import Q, QuerySet
 from boucle.foundation.territories.addresses import house_numbers
 from boucle.foundation.territories.addresses.lookups import StreetRow
 from boucle.foundation.territories.addresses.values import Address, Point, Precision
+from boucle.foundation.territories.engine.distances import METRES_PER_DEGREE, draw_disc
 from boucle.foundation.territories.models import Street, Territory
 from boucle.foundation.territories.queries import revision_cache
 
 STREET_REACH_DEGREES = 0.05  # how far a house may lie from the centre of its street
 SAME_HOUSE_METRES = 10
-METRES_PER_DEGREE = 111_195
 MAX_LISTED_STREETS = 10_000  # about 60 kB, compressed
 ROW_COLUMNS = (
     "territory territory__name territory__population postal_code locality names words lat lon numbers territory__code"
@@ -98,7 +98,7 @@ def list_street_names(territory: Territory) -> list[str]:
 
 def find_house_at(territory: Territory, pin: Point) -> Address | None:
     """Return the house on which a person has put a pin, unless another is as near."""
-    around = shapely.Point(pin[::-1]).buffer(SAME_HOUSE_METRES / METRES_PER_DEGREE)
+    around = draw_disc(*pin, SAME_HOUSE_METRES)
     found = list_houses(Houses(select_near(territory, around)).list_rows(around), inside=around)
     return found[0] if len(found) == 1 else None
 

@@ -20,7 +20,7 @@ from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.files.engine import layers, projections
 from boucle.foundation.situations.enums import Hazard
-from boucle.foundation.territories.addresses.coverage import METRES_PER_DEGREE
+from boucle.foundation.territories.engine.distances import METRES_PER_DEGREE
 from boucle.foundation.territories.enums import Dataset
 from boucle.foundation.territories.models import Territory
 from boucle.site.setup.datasets import publishers
