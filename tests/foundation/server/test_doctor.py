@@ -9,6 +9,8 @@ from pathlib import Path
 
 import pytest
 from django.core.management import CommandError, call_command
+from django.db import connection
+from django.db.migrations.recorder import MigrationRecorder
 from django.test import Client
 from pytest_django import Settings
 
@@ -112,3 +114,11 @@ def test_a_search_index_that_another_process_wrote_is_not_taken_for_damage(tmp_p
         for _round in range(2):
             worker.executemany("INSERT INTO words VALUES (?)", [(f"mot{number}",) for number in range(40)])
             assert diagnostics.diagnose_integrity().level == "ok"
+
+
+@pytest.mark.parametrize("command", ["serve", "start"])
+def test_a_database_of_a_later_version_is_not_served(command: str) -> None:
+    MigrationRecorder(connection).record_applied("cases", "9999_next_year")
+    assert diagnostics.diagnose_migrations().level == "problem"
+    with pytest.raises(CommandError, match="version plus récente"):
+        call_command(command)

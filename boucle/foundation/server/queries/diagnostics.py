@@ -126,20 +126,26 @@ def _diagnose_database() -> Finding:
     return Finding("ok", _("%(name)s is responding") % name)
 
 
-def _has_all_migrations() -> bool:
-    """Return whether every migration is applied. Only file names are compared, so startup need not import them."""
-    applied = set(MigrationRecorder(connection).applied_migrations())
+def _list_applied_migrations() -> set[tuple[str, str]]:
+    return set(MigrationRecorder(connection).applied_migrations())
+
+
+def _list_migration_files() -> set[tuple[str, str]]:
+    """Return each migration's app and name. Only file names are read, so startup need not import them."""
+    found = set()
     for app in apps.get_app_configs():
         package = find_spec(str(MigrationLoader.migrations_module(app.label)[0]))
         folders = package.submodule_search_locations if package else None
-        names = [module.name for module in iter_modules(folders or []) if not module.name.startswith("_")]
-        if any((app.label, name) not in applied for name in names):
-            return False
-    return True
+        found |= {(app.label, each.name) for each in iter_modules(folders or []) if not each.name.startswith("_")}
+    return found
+
+
+def is_from_later_version() -> bool:
+    return not _list_applied_migrations() <= _list_migration_files()
 
 
 def list_missing_migrations() -> list[str]:
-    if _has_all_migrations():
+    if _list_migration_files() <= _list_applied_migrations():
         return []
     executor = MigrationExecutor(connection)
     plan = executor.migration_plan(executor.loader.graph.leaf_nodes())
@@ -152,6 +158,12 @@ def diagnose_migrations() -> Finding:
             "problem",
             _("There is no site in this database yet"),
             _("If yours exists, type this from the account that runs it (sudo -u). Otherwise run: boucle start"),
+        )
+    if is_from_later_version():
+        return Finding(
+            "problem",
+            _("This database was upgraded by a later version of Boucle"),
+            _("Install that version, or restore the backup that was made before the upgrade."),
         )
     missing = list_missing_migrations()
     if missing:

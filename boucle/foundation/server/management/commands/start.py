@@ -47,6 +47,9 @@ class Command(BaseCommand):
         parser.add_argument("--only-make", action="store_true", help="set up the site and exit")
 
     def handle(self, *args: Any, **options: Any) -> None:
+        if diagnostics.is_from_later_version():
+            finding = diagnostics.diagnose_migrations()
+            raise CommandError(f"{finding.what}. {finding.remedy}")
         if bootstrap.has_tables() and diagnostics.list_missing_migrations():
             raise CommandError(_("This database was made by another version. Run: boucle upgrade"))
         self.check_flags(options)
