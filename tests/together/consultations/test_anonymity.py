@@ -256,3 +256,11 @@ def test_what_was_anonymous_before_is_reduced_by_the_migration(
     assert list(turnouts) == [("Soins", 6), (None, 1)]
     days = Panellist.objects.values_list("came_on", "reminded_on", "has_said").distinct().order_by()
     assert list(days) == [(clock.today(), None, True)]
+
+
+def test_a_masked_turnout_is_not_given_away_by_the_count_of_those_who_are_late() -> None:
+    row = consultations_factories.consultation(access=Access.PANEL, is_anonymous=True)
+    consultations_factories.invited(row, 9)
+    round_ = consultations_factories.open_round(row)
+    assert turnout.get_display_turnout(row, round_).total.sent == "moins de 5"
+    assert turnout.format_nonrespondent_count(row).startswith("Moins de 5 personnes ont répondu")

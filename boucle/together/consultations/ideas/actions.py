@@ -21,7 +21,7 @@ from boucle.together.consultations import rules
 from boucle.together.consultations.budget import actions as budget_actions
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.ideas import emails, queries
-from boucle.together.consultations.models import Consultation, Idea, Item, ProjectUpdate, RoundItem
+from boucle.together.consultations.models import Consultation, Idea, Item, ProjectUpdate
 from boucle.together.consultations.setup import actions as setup_actions
 
 
@@ -162,9 +162,6 @@ def _save_project(consultation: Consultation, idea: Idea, cost: int | None) -> I
         return idea.project
     source = idea.contribution
     place = budget_actions.build_location_settings(source.territory, source.address)
-    project = setup_actions.create_item(
+    return setup_actions.create_item(
         consultation, ItemType.OPTION, source.title, detail=source.text, cost=cost, settings=place
     )
-    for planned in consultation.rounds.all():
-        RoundItem.objects.create(round=planned, item=project, position=project.number)
-    return project

@@ -202,7 +202,7 @@ def _mask_small_count(count: int, minimum: int) -> DisplayCount:
 def format_nonrespondent_count(consultation: Consultation) -> str:
     """Return a sentence that says how many panellists have not answered the open round, or "" if none applies.
 
-    In an anonymous consultation, zero is masked like any small count.
+    In an anonymous consultation, zero is masked like any small count, and so is a count that gives away a small one.
     """
     round_ = queries.find_open_round(consultation)
     if round_ is None or not consultation.panel.exists():
@@ -210,6 +210,9 @@ def format_nonrespondent_count(consultation: Consultation) -> str:
     count = queries.select_nonrespondents(round_).count()
     if consultation.is_anonymous and count < consultation.minimum_cell:
         message = _("Fewer than %(count)s answers are missing. The exact number is hidden, to keep them anonymous.")
+        return message % {"count": consultation.minimum_cell}
+    if consultation.is_anonymous and consultation.panel.count() - count < consultation.minimum_cell:
+        message = _("Fewer than %(count)s people have answered. The exact number is hidden, to keep them anonymous.")
         return message % {"count": consultation.minimum_cell}
     message = ngettext("%(count)s person has not answered yet.", "%(count)s people have not answered yet.", count)
     return message % {"count": count} if count else ""

@@ -32,7 +32,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.together.consultations import rules
 from boucle.together.consultations.coding import queries as coding_queries
 from boucle.together.consultations.enums import Access, ConsentStep, ItemType, Method
-from boucle.together.consultations.models import Code, Coder, Consultation, Group, Item, ItemImage
+from boucle.together.consultations.models import Code, Coder, Consultation, Group, Item, ItemImage, RoundItem
 from boucle.together.consultations.setup import decision_rule
 
 
@@ -148,9 +148,18 @@ def create_item(consultation: Consultation, type: ItemType, text: str, **fields:
     if not cleaned:
         raise NotAllowedError(_("Enter the question text."))
     last = consultation.items.aggregate(last=Max("number"))["last"] or 0
-    return Item.objects.create(
+    item = Item.objects.create(
         consultation=consultation, number=last + 1, type=type, text=fit(Item, "text", cleaned), **fields
     )
+    if consultation.method == Method.BUDGET and type == ItemType.OPTION:
+        _put_on_planned_ballot(item)
+    return item
+
+
+def _put_on_planned_ballot(project: Item) -> None:
+    """Every project is put to the vote, unless the facilitator unticks it in the round."""
+    for planned in project.consultation.rounds.filter(opened_at=None):
+        RoundItem.objects.create(round=planned, item=project, position=project.number)
 
 
 @transaction.atomic
