@@ -19,7 +19,7 @@ from config import translations
 from tests.factories import contributions
 from tests.sweeps import routes
 from tests.sweeps.facts import build_real_town
-from tests.sweeps.foreign_words import FOREIGN, FRENCH
+from tests.sweeps.foreign_words import FOREIGN
 from tests.sweeps.readings import read_text, walk_site
 
 pytestmark = [pytest.mark.essential, pytest.mark.slow, pytest.mark.usefixtures("db", "gateway")]
@@ -45,6 +45,14 @@ ONLY_IN_FRANCE = {
     "a file may come under any licence": "opendata/forms.py",
     "the command line names the sources of both countries": "diagnostics.py",
     "the demo's towns": "boucle/demo/",
+}
+ONLY_IN_BELGIUM = {
+    "Belgium's table": "countries/belgium.py",
+    "only a Belgian plan has disciplines and the governor's approval": (
+        "adoption/approvals.py plans/enums.py printing/annexes.py printing/documents.py"
+    ),
+    "only a Belgian crisis has a phase": "crisis/enums.py crisis/phases/",
+    "a French site is not offered this source": "sources/presets.py",
 }
 OF_A_RECORD = ("/room/", "/s/", "/f/")  # the URLs of a commune's pages that do not name it
 MARGIN = 40
@@ -101,12 +109,15 @@ def test_no_template_asks_which_country_it_is_in():
     assert [each.name for each in templates if asks.search(each.read_text(encoding="utf-8"))] == []
 
 
-def test_no_message_that_a_crawl_might_miss_is_french_on_a_belgian_page():
-    french_only = routes.list_named(ONLY_IN_FRANCE)
+@pytest.mark.parametrize(
+    ("country", "exceptions"), [(countries.BELGIUM, ONLY_IN_FRANCE), (countries.FRANCE, ONLY_IN_BELGIUM)]
+)
+def test_no_message_that_a_crawl_might_miss_names_the_other_country(country, exceptions):
+    excepted = routes.list_named(exceptions)
     found = []
     for (context, message), path in translations.collect_used_ids().items():
-        with languages.use_language("fr", countries.BELGIUM):
+        with languages.use_language("fr", country):
             text = pgettext(context, message) if context else gettext(message)
-        if FRENCH.search(text) and not any(each in path.as_posix() for each in french_only):
+        if FOREIGN[country.code].search(text) and not any(each in path.as_posix() for each in excepted):
             found.append(f"{path.relative_to(settings.ROOT)}: {text}")
     assert not found, "\n".join(sorted(found))
