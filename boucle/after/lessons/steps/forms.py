@@ -104,7 +104,7 @@ class AnalyseForm(forms.Form):
 class LinkSourceForm(forms.Form):
     reference = LineField(
         label=gettext_lazy("Reference of the testimony or of the earlier lesson"),
-        help_text=gettext_lazy("Eight characters, at the top of its page."),
+        help_text=gettext_lazy("Seven characters, at the top of its page."),
         max_length=12,
         required=False,
     )

@@ -117,7 +117,7 @@ class CheckForm(EventChoiceForm):
     )
     event = build_event_field(gettext_lazy("Related event"))
     measure = LineField(
-        label=gettext_lazy("Indicator (optional)"),
+        label=gettext_lazy("Indicator"),
         help_text=gettext_lazy("What is measured, with its unit: “minutes without water”."),
         max_length=120,
         required=False,

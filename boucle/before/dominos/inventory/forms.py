@@ -118,7 +118,13 @@ class ServiceForm(AddressMixin, SourcedForm):
         required=False,
         max_length=300,
     )
-    people = forms.IntegerField(label=gettext_lazy("People served"), min_value=0, max_value=2**31 - 1, initial=0)
+    people = forms.IntegerField(
+        label=gettext_lazy("People served"),
+        help_text=gettext_lazy("Directly: 0 for a pump that only fills a reservoir, or they would count twice."),
+        min_value=0,
+        max_value=2**31 - 1,
+        initial=0,
+    )
     vulnerability = forms.ChoiceField(label=gettext_lazy("Population type"), choices=Vulnerability.choices)
     tranche = forms.CharField(
         label=gettext_lazy("Tranche"), help_text=gettext_lazy("Of the rotation that cuts it."), max_length=40,

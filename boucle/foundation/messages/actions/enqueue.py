@@ -171,6 +171,7 @@ def send_receipt(*, contribution: Contribution, path: str) -> OutgoingEmail | No
         contribution=contribution,
         template=Template.RECEIPT,
         dedupe=f"receipt:{contribution.uid}",
+        context={"is_public": contribution.is_public},
         once={"private_path": path},
     )
 

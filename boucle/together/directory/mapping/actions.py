@@ -16,6 +16,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Verb
+from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.territories.models import Territory
 from boucle.together.directory.mapping import contacts
 
@@ -80,15 +81,16 @@ def record_consent(
     if row.profile_id is not None:
         raise rules.NotAllowedError(_("This actor already has a profile."))
     content = {"title": row.name, "text": presentation, "knows": knows, "role": row.role, "is_person": row.is_person}
-    created = submission.submit_actor(
+    proposed = submission.submit_actor(
         territory=row.territory,
         content={**content, "agrees": True},
         by=rules.ANONYMOUS,  # as its author, the coordinator could write in the actor's name
         contact=lifecycle_actions.ContactDetails(email=email) if email else None,
-        follow=lambda secret: reverse("directory:follow", args=[secret]),
-    ).contribution
+    )
+    created = proposed.contribution
     if rules.can_move(created, Verb.PUBLISH, rules.Principal(user=user)):
-        lifecycle_actions.publish(contribution=created, by=rules.Principal(user=user))
+        created = lifecycle_actions.publish(contribution=created, by=rules.Principal(user=user))
+    messages_actions.send_receipt(contribution=created, path=reverse("directory:follow", args=[proposed.secret]))
     row.profile_id = created.pk
     row.consent_note = note
     row.consent_by = user
