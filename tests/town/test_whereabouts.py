@@ -159,3 +159,17 @@ def test_a_shelter_that_closes_inside_a_zone_takes_no_more_arrivals(ledger):
         staff.close_shelter(ledger.town, shelter)
         page = ledger.secretary.get(reverse("crisis:shelter", args=[ledger.crisis.pk, shelter.pk]))
     assert "Ce centre est fermé" in page.text and "Ne refusez personne" not in page.text
+
+
+def test_an_order_lists_an_earlier_caller_whose_address_is_unsure(ledger):
+    with after(1):
+        close(ledger)
+    with in_an_hour():
+        ledger.crisis = staff.start_crisis(ledger.town, ledger.commune)
+        caller = {"name": "Roux", "phone": "0639980177", "address": "derrière l’église", "text": "Plus de pain"}
+        submit(
+            ledger.secretary, reverse("crisis:call", args=[ledger.crisis.pk]), caller="own", what="missing", **caller
+        )
+        doors.give(ledger, (ledger.streets[1], ""))
+        case = Case.objects.get(situation=ledger.crisis, name="Roux")
+        assert (case.instruction, case.is_unlocated) == ("leave", True)

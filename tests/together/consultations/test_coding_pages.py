@@ -297,3 +297,9 @@ def test_many_answers_take_as_many_queries_as_few(client: Client, django_assert_
         client.get(consultation_url(item, "coding_read", item.number))
     with django_assert_max_num_queries(30):
         client.get(consultation_url(item))
+
+
+def test_an_answer_that_was_left_empty_is_not_offered_for_coding() -> None:
+    item = question()
+    Answer.objects.filter(value=WORDS[0]).update(value=None)
+    assert sorted(each.value for each in coding_queries.list_codable_answers(item.consultation)) == sorted(WORDS[1:])
