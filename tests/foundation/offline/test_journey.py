@@ -226,6 +226,7 @@ def test_in_an_outage_a_phone_shows_the_newest_copy_keeps_it_and_still_queues_fo
     for path in (form, alerts):
         phone.goto(path)
     wait_until_saved(phone, alerts, form, "/t/bron/", "/offline/")
+    expect(phone.get_by_text("ne publie pas d’alerte")).to_be_visible()
     proxy.fault, proxy.static_copy = "redirect", tmp_path
     orders.give_order(client_for(crew.mayor), crew.room, streets="rue des Saules")
     exports.export_alerts([crew.room.situation.territory], tmp_path)
@@ -241,6 +242,7 @@ def test_in_an_outage_a_phone_shows_the_newest_copy_keeps_it_and_still_queues_fo
     os.utime(file, (1, 1))
     phone.goto(alerts)
     expect(phone.locator("main")).not_to_contain_text("Saules")  # the phone's own copy is the newer
+    expect(phone.get_by_text("ne publie pas d’alerte")).to_be_hidden()
     file.touch()
     phone.reload()
     expect(phone.locator("main")).to_contain_text("Saules")
