@@ -8,6 +8,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 from django.utils import translation
+from lxml import html
 
 from boucle.after.lessons.debrief import shortfalls
 from boucle.commons.moderation.actions import close, reopen, review
@@ -237,3 +238,15 @@ def test_the_request_to_confirm_says_how_long_its_link_lasts(town, mailoutbox):
     jobs.send_all_due()
     body = next(each.body for each in mailoutbox if "/still-true/" in each.body)
     assert f"{review.LINK_MAX_AGE.days} jours" in body and "en un clic" not in body
+
+
+@pytest.mark.parametrize("extension", ["csv", "json"])
+def test_the_public_archive_holds_nothing_that_no_referent_has_read(town, extension):
+    end(town)
+    search.work()
+    url = reverse("moderation:situation_archive", args=[town.group.slug, town.crisis.slug, extension])
+    archive = Client().get(url).getvalue().decode()
+    assert "Fiche 0" in archive
+    pages = [html.fromstring(Client().get(f"/f/{each.reference}/").text) for each in Contribution.objects.all()]
+    public = " ".join([archive, *(page.xpath("string(//h1)") for page in pages)])
+    assert [title for title in (*WAITING, "Rétractée", "Refusée") if title in public] == []
