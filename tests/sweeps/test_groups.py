@@ -12,11 +12,13 @@ from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.crisis import actions
 from boucle.during.crisis.group import queries
-from boucle.during.crisis.people.actions import new_cases
+from boucle.during.crisis.people.actions import comparisons, mentions, new_cases
+from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.enums import GroupAccess
 from tests import scenes
+from tests.during.crisis.people.town import PEOPLE
 from tests.factories import groups, situations
 from tests.html_forms import list_forms, submit
 
@@ -41,6 +43,11 @@ def visit(of):
     client = Client()
     client.force_login(of.lead)
     return client
+
+
+def call(of, what, **details):
+    url = reverse("crisis:call", args=[crisis(of).pk])
+    return submit(visit(of), url, caller="own", what=what, name="Paul Blanc", **details)
 
 
 def record(of, status, *, address="", phone=""):
@@ -80,6 +87,36 @@ def test_the_commune_can_settle_a_lookalike_of_its_groups_list(hosting, access, 
     submit(visit(hosting.bron), page, path)
     event = queries.load_event(crisis(hosting.group))
     assert (event.total.missing, event.doubts) == (missing, 0)
+    assert [row.missing for row in event.communes if row.place == hosting.bron.place] in ([1], [missing])
+
+
+@pytest.mark.parametrize("access", RIGHTS)
+@pytest.mark.parametrize("is_by_resident", [False, True])
+def test_a_commune_s_call_for_help_is_kept_whomever_its_group_lists(hosting, access, is_by_resident):
+    territories_actions.set_group_access(commune=hosting.bron.place, access=access)
+    record(hosting.group, "to_warn", phone=SECRET_PHONE)
+    details = {"phone": SECRET_PHONE, "address": "2 rue des Tilleuls", "text": "Sous oxygène, bloqué"}
+    if is_by_resident:
+        url = reverse("crisis:declare", args=[hosting.bron.place.slug])
+        submit(Client(), url, what="danger", name="Paul Blanc", **details)
+    else:
+        call(hosting.bron, "danger", **details)
+    mentions.catch_up()
+    comparisons.compare_next_batch()
+    [bron] = [row for row in queries.load_event(crisis(hosting.group)).communes if row.place == hosting.bron.place]
+    assert bron.tally.count("help") == 1
+    is_read = any("oxygène" in page.text for page in open_cases(hosting.group))
+    assert is_read == (access == GroupAccess.ACT)
+
+
+@pytest.mark.parametrize("access", RIGHTS)
+def test_a_commune_without_a_crisis_phones_its_register_by_itself(hosting, access):
+    town = hosting.limonest
+    territories_actions.set_group_access(commune=town.place, access=access)
+    register_actions.import_people(territory=town.place, user=town.lead, people=PEOPLE)
+    page = submit(visit(town), reverse("mutual_aid:campaigns", args=[town.place.slug]), follow=True)
+    assert page.status_code == 200
+    assert not cases_queries.select_findable(crisis(hosting.group)).exists()
 
 
 @pytest.mark.parametrize("access", RIGHTS[1:])

@@ -29,7 +29,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import stored
 from boucle.foundation.territories.addresses.values import Precision
 from boucle.foundation.territories.enums import GroupAccess
-from boucle.foundation.territories.queries import match_containing, match_granting
+from boucle.foundation.territories.queries import list_refusing, match_containing, match_granting
 
 UNMARKED = (CaseStatus.TO_WARN, CaseStatus.WARNED, CaseStatus.REFUSES)
 # Somebody who was told to evacuate is not accounted for until they have left.
@@ -404,11 +404,18 @@ def find_sure_match(row: Case) -> Case | None:
     if not row.phones:
         return None
     users = [each for each in list_with_phone(row.situation, row.phones.splitlines()) if each != row]
-    if len(users) != 1 or users[0].pk in (row.distinct_ids or ()):
+    if len(users) != 1 or users[0].pk in (row.distinct_ids or ()) or _would_disclose(row, users[0]):
         return None
     if row.name and users[0].name:  # two people may share a phone and a house
         return users[0] if person_names.may_be_same(row.name, users[0].name) else None
     return users[0] if row.location.is_same_home(users[0].location) else None
+
+
+def _would_disclose(row: Case, listed: Case) -> bool:
+    """A link shows the row to the crisis that holds the other. Only its commune's staff may show it to their group."""
+    if listed.situation_id == row.situation_id:
+        return False
+    return row.situation.territory in list_refusing(listed.situation.territory, GroupAccess.ACT)
 
 
 def list_known_numbers(situation: Situation) -> set[str]:

@@ -21,7 +21,7 @@ MEANINGS = {
     GroupAccess.FIGURES: gettext_lazy(
         "The state of your plan and, in a crisis, your totals, zones, shelters and team’s numbers."
     ),
-    GroupAccess.NAMES: gettext_lazy("Also read your crisis room and your lists of people, health notes included."),
+    GroupAccess.NAMES: gettext_lazy("Also read your crisis room and your lists of people, without health notes."),
     GroupAccess.ACT: gettext_lazy("Also alert your residents, edit your plan and invite members, as your staff do."),
 }
 

@@ -20,6 +20,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import stored
 from boucle.foundation.territories.addresses.values import NO_ADDRESS
+from boucle.foundation.territories.enums import Level
 
 MAX_SIFTED = 200  # with more new cases, nearly every listed one resembles one of them
 KIND_PRECEDENCE = (CaseKind.SITE, CaseKind.PERSON, CaseKind.HOUSEHOLD)  # for the row that stands for a group
@@ -94,13 +95,13 @@ def link(*, case: Case, other: Case, is_part: bool = False) -> Case:
 
     `is_part`: whoever links them saw who of `other` is in a shelter already, and `case` is somebody else.
     """
-    situation = other.situation if case.situation.is_closed else case.situation
+    situation = min(case.situation, other.situation, key=_rank_as_viewpoint)
     events.list_changing.send(Case, situation=situation)
     rows = queries.select_current(situation).filter(pk__in=[case.pk, other.pk])
     roots = Case.objects.filter(pk__in={row.root_id for row in rows})
     if len(rows) < 2 or roots.filter(queries.IS_ADDRESS).exists():
         raise NotAllowedError(_("These two entries cannot be linked."))
-    kept, *rest = sorted(roots, key=rank_as_root)
+    kept, *rest = sorted(roots.select_related("territory"), key=rank_as_root)
     for merged in rest:
         events.linking.send(Case, kept=kept, merged=merged, is_part=is_part)
         sharing.withdraw_guess(row=merged, known=kept)
@@ -114,9 +115,16 @@ def link(*, case: Case, other: Case, is_part: bool = False) -> Case:
     return kept
 
 
-def rank_as_root(case: Case) -> tuple[bool, int, bool, bool, int]:
+def _rank_as_viewpoint(situation: Situation) -> tuple[bool, bool]:
+    """A commune's open crisis sees its group's rows, whereas the group may not see the commune's."""
+    return situation.is_closed, situation.territory.level != Level.COMMUNE
+
+
+def rank_as_root(case: Case) -> tuple[bool, int, bool, bool, bool, int]:
+    """A row that has a commune stands for one that has none, so that the commune keeps its resident."""
     kind = KIND_PRECEDENCE.index(case.kind)
-    return case.split_from_id is not None, kind, case.contact_id is None, not case.name, case.pk
+    lacks_commune = case.territory.level != Level.COMMUNE
+    return case.split_from_id is not None, kind, lacks_commune, case.contact_id is None, not case.name, case.pk
 
 
 def absorb(kept: Case, merged: Case) -> None:

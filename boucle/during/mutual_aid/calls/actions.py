@@ -28,6 +28,8 @@ from boucle.during.mutual_aid.queries.callees import (
     select_callees,
     select_other_open_calls,
 )
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones, text
 from boucle.foundation.core.columns import fit
@@ -38,6 +40,7 @@ from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.events import action_recorded
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.models import IncomingSms
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 
 CLAIM_DURATION = timedelta(minutes=20)
@@ -65,7 +68,7 @@ def start_campaign(
     running = Campaign.objects.filter(territory=territory, name=name, ended_at=None)
     campaign = (running.filter(situation=situation) if situation else running).first() or Campaign.objects.create(
         territory=territory,
-        situation=situation or situations_queries.get_current_situation(territory),
+        situation=situation or _find_crisis(territory, user),
         name=name,
         script=text.clean(script),
         created_by=user,
@@ -79,6 +82,18 @@ def start_campaign(
         }
         action_recorded.send(sender=None, situation=campaign.situation, text=entry, user=user)
     return campaign
+
+
+def _find_crisis(territory: Territory, user: User) -> Situation | None:
+    """Return the crisis on whose list a new campaign is run, which shows the register to that crisis's staff.
+
+    A group's is chosen only by one of its members, in a commune for which it acts.
+    """
+    situation = situations_queries.get_current_situation(territory)
+    if situation is None or situation.territory_id == territory.pk:
+        return situation
+    is_member = accounts_rules.can(user, Right.OPERATE, territory_id=situation.territory_id, theme_id=None)
+    return situation if is_member and territory.group_access == GroupAccess.ACT else None
 
 
 @transaction.atomic
