@@ -4,15 +4,18 @@ import csv
 
 import pytest
 from django.test import Client
+from lxml import html
 
 from boucle.during.initiatives.actions import proposals
 from boucle.during.initiatives.models import Report
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.messages import jobs
+from boucle.foundation.messages.models import OutgoingEmail
 from tests import scenes
 from tests.conftest import SHARED
-from tests.factories import initiatives
+from tests.factories import accounts, initiatives
 from tests.html_forms import submit
 
 pytestmark = pytest.mark.django_db
@@ -32,14 +35,29 @@ def test_the_detector_flags_both_texts():
 @pytest.mark.parametrize("step", ["report", "message"])
 @pytest.mark.parametrize(
     ("text", "answer", "is_urgent"),
-    [(DOUBTFUL, "no", False), (DOUBTFUL, "", True), (DOUBTFUL, "yes", True), (PLAIN, "no", True)],
+    [(DOUBTFUL, "no", False), (DOUBTFUL, "", False), (DOUBTFUL, "yes", True), (PLAIN, "no", True)],
 )
-def test_a_visitor_s_no_lifts_only_a_doubtful_flag(lyon, step, text, answer, is_urgent):
+def test_a_doubtful_flag_rings_only_if_its_author_says_so(lyon, step, text, answer, is_urgent):
     answers = {"in_danger": answer} if answer else {}
     page = submit(Client(), f"/f/{initiatives.published(lyon).reference}/{step}/", text=text, **answers)
     assert page.status_code == 200
     assert Report.objects.filter(is_urgent=True).exists() == is_urgent
     assert ("signalé comme urgent" in page.text) == is_urgent
+    assert ("Oui, ou peut-être" in page.text) == (not answer)
+
+
+@pytest.mark.parametrize("step", ["report", "message"])
+def test_the_receipt_asks_about_a_doubtful_flag_and_a_yes_alarms_the_referents(lyon, step, mailoutbox):
+    accounts.coordinator(lyon)
+    visitor = Client()
+    receipt = submit(visitor, f"/f/{initiatives.published(lyon).reference}/{step}/", text=DOUBTFUL)
+    assert "tel:112" in html.fromstring(receipt.text).xpath("//main//@href")
+    for _twice in range(2):
+        assert "signalé comme urgent" in submit(visitor, receipt, "Oui, ou peut-être").text
+    assert list(Report.objects.values_list("text", "is_urgent")) == [(DOUBTFUL, True)]
+    assert OutgoingEmail.objects.filter(dedupe__startswith="relay:").count() == (step == "message")
+    jobs.send_all_due()
+    assert any("URGENT" in each.subject for each in mailoutbox)
 
 
 @pytest.mark.parametrize(

@@ -49,7 +49,11 @@ def create_report(
     report, is_new = Report.objects.get_or_create(form_key=form_key, defaults=fields)
     if is_new and is_closed_today:
         _invalidate_pages(contribution)
-    if is_new:
+    is_raised = is_urgent and not report.is_urgent  # by its author, from the receipt
+    if is_raised:
+        Report.objects.filter(pk=report.pk).update(is_urgent=True, handled_at=None, handled_by=None)
+        report.refresh_from_db()
+    if is_new or is_raised:
         _notify_referents(contribution, is_urgent=is_urgent)
     if is_new and email:
         report.sender = save_sender(contribution, email)

@@ -1,5 +1,6 @@
 """Web forms that extend `InitiativeForm` to propose and revise a fiche."""
 
+from functools import cached_property
 from typing import Any
 
 from django import forms
@@ -51,10 +52,11 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
             self.add_error("email", _("Give an email or a telephone: referents may have a question. Never shown."))
         return data
 
-    def is_said_to_be_calm(self) -> bool:
-        """Whoever fills in a whole listing, with a way to reach them, says as much."""
-        has_contact = bool(self.cleaned_data.get("email") or self.cleaned_data.get("phone"))
-        return super().is_said_to_be_calm() or (has_contact and not self.declares_danger)
+    @cached_property
+    def is_urgent(self) -> bool:
+        """Any flag counts for an author who gave neither an answer nor a way to reach them: it may not be a listing."""
+        is_complete = any(map(self.cleaned_data.get, ("in_danger", "email", "phone")))
+        return super().is_urgent or (not is_complete and self.is_help_request())
 
     def handle_missing_proof(self) -> None:
         """Require an email address if the browser sent no anti-spam proof of work. The user then confirms by email."""

@@ -1,10 +1,12 @@
 """Forms with which a visitor reports a problem with a fiche, writes to its author, or claims to own it."""
 
 from functools import cached_property
+from typing import Any
 
 from django import forms
 from django.utils.translation import gettext_lazy
 
+from boucle.foundation.core import form_keys
 from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField
 from boucle.foundation.danger import detector
 from boucle.foundation.danger.forms import DangerForm
@@ -17,17 +19,11 @@ class FreeTextForm(DangerForm, GuardedForm):
 
     @cached_property
     def is_urgent(self) -> bool:
-        """Whether referents are alarmed.
+        """Whether referents are alarmed: by the author's word, or by words that leave little doubt.
 
-        The detector is not trained on listings, and flags a fifth of the calm ones. So its author's word outranks it,
-        unless the words leave little doubt.
+        The detector is not trained on listings, and flags a fifth of the calm ones.
         """
-        if self.is_said_to_be_calm():
-            return detector.is_plain_danger(self._words)
-        return self.is_help_request()
-
-    def is_said_to_be_calm(self) -> bool:
-        return self.cleaned_data.get("in_danger") == "no"
+        return self.declares_danger or detector.is_plain_danger(self._words)
 
     def is_help_request(self) -> bool:
         return self.declares_danger or detector.may_be_in_danger(self._words)
@@ -37,7 +33,23 @@ class FreeTextForm(DangerForm, GuardedForm):
         return "\n".join(filter(None, map(self.cleaned_data.get, ("title", "text"))))
 
 
-class ReportForm(FreeTextForm):
+class AboutListingForm(FreeTextForm):
+    """Base for a report and a message, whose receipt may ask about a danger and send them again with the answer."""
+
+    @property
+    def is_in_doubt(self) -> bool:
+        """Whether only the detector fears a danger, and the author has not said. The receipt then asks them."""
+        return not (self.is_urgent or self.cleaned_data.get("in_danger")) and self.is_help_request()
+
+    def clean(self) -> dict[str, Any]:
+        """Leave the answer out of the form's key, so that the second sending is the same report or message."""
+        data = super().clean()
+        content = (data.get(name) for name in ("text", "email", "is_closed_today"))
+        data["key"] = form_keys.derive(form_keys.parse(self.data.get("key")), *content)
+        return data
+
+
+class ReportForm(AboutListingForm):
     needs_proof = False  # no proof of work: blocking a real report is worse than letting spam through
     text = TextField(
         label=gettext_lazy("Problem found"),
@@ -48,7 +60,7 @@ class ReportForm(FreeTextForm):
     is_closed_today = forms.BooleanField(label=gettext_lazy("It is closed today"), required=False)
 
 
-class MessageForm(FreeTextForm):
+class MessageForm(AboutListingForm):
     text = TextField(
         label=gettext_lazy("Your message"),
         help_text=gettext_lazy(
