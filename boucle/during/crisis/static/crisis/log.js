@@ -155,7 +155,9 @@
     if (!isAwaited && kind !== "decision") due.value = "";
   }
 
-  const formatLocalDatetime = timestamp => new Date(timestamp - new Date(timestamp).getTimezoneOffset() * 60000).toISOString().slice(0, 16);
+  // The server reads the field in the territory's time zone. Swedish dates have the order of ISO 8601.
+  const formatLocalDatetime = timestamp =>
+    new Date(timestamp).toLocaleString("sv-SE", { timeZone: template.dataset.zone }).slice(0, 16).replace(" ", "T");
 
   form.addEventListener("change", updateRequiredFields);
   form.addEventListener("reset", () => {
