@@ -463,6 +463,8 @@ def test_a_return_follows_the_orders_that_changed_while_it_awaited_approval(
     kept = {"lifted": []} if "stay" in before else {}
     draft = orders.draft_return(town.mayor, town.given[0].zone, **kept)
     town.play(meanwhile)
+    shown = town.mayor.get(reverse("crisis:alert", args=[draft.room_id, draft.pk])).text
+    assert ("pouvez rentrer" in shown, "ne rentrez pas encore" in shown) == (may_go_home, not may_go_home)
     steps = orders.approve(town.mayor, draft).texts[0]["steps"]
     assert len(steps) == 1
     assert ("pouvez rentrer" in steps[0], "ne rentrez pas encore" in steps[0]) == (may_go_home, not may_go_home)

@@ -159,6 +159,11 @@ def test_a_shelter_that_closes_inside_a_zone_takes_no_more_arrivals(ledger):
         staff.close_shelter(ledger.town, shelter)
         page = ledger.secretary.get(reverse("crisis:shelter", args=[ledger.crisis.pk, shelter.pk]))
     assert "Ce centre est fermé" in page.text and "Ne refusez personne" not in page.text
+    assert "dans la zone évacuée" in page.text
+    with after(3):
+        submit(ledger.secretary, page, name="Roux", size=2)
+        work = checks.read_text(ledger.secretary.get(reverse("crisis:signals", args=[ledger.crisis.pk])))
+    assert "Centre fermé" in work and "rouvrir" not in work
 
 
 def test_an_order_lists_an_earlier_caller_whose_address_is_unsure(ledger):

@@ -78,7 +78,7 @@ def _describe_shelter(shelter: Any) -> Words:
         state = ""
     question = _("are they still there?") if if_past(_find_question_time(shelter)) else ""
     if shelter.closed_at:
-        question = _("reopen it, or record that they left?")
+        question = _("find them a place, or record that they left")
     needs = _("unmet needs") if shelter.has_needs else ""
     doubts = _("a household may be counted twice") if shelter.has_doubts else ""
     return Words(

@@ -176,6 +176,13 @@ def approve_alert(
     return locked
 
 
+def foresee_end(draft: PublicAlert) -> None:
+    """Give the draft of a return the words that approving it now would publish. Nothing is saved."""
+    if draft.sent_at is None and draft.type == CapMessageType.CANCEL:
+        _prepare_order(draft, proposals.get_proposal(draft))
+        _drop_false_all_clear(draft)
+
+
 @transaction.atomic
 def cancel_alert(*, alert: PublicAlert, user: User, reason: str) -> PublicAlert:
     """Publish a standard all-clear (a CAP Cancel) for the alert, without a second approver. `reason` is logged."""

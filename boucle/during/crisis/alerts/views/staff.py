@@ -92,6 +92,7 @@ def show_edit_form(request: HttpRequest, ctx: RoomContext, alert: PublicAlert) -
 def alert_detail(request: HttpRequest, ctx: RoomContext, alert_id: int) -> HttpResponseBase:
     """Show an alert with its texts to paste and, for a draft, its approvers."""
     alert = get_alert_or_404(ctx, alert_id)
+    publication.foresee_end(alert)
     context = {
         "alert": alert,
         "area": display.format_area(alert),

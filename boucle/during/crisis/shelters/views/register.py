@@ -20,6 +20,8 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.during.crisis import rules as crisis_rules
 from boucle.during.crisis.forms import PickForm
+from boucle.during.crisis.instructions import queries as instructions_queries
+from boucle.during.crisis.instructions.engine import Instruction, decide
 from boucle.during.crisis.models import Shelter, Stay
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import exports, queries, rules, vulnerable
@@ -212,8 +214,15 @@ def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) ->
         "doubts": [*sought, *doubts],
         "must_confirm": queries.must_confirm_register(shelter),
         "member": user,
+        "is_closed_in_zone": bool(shelter.closed_at) and _must_be_left(shelter),
         "alternatives": queries.list_alternatives(shelter) if needs_another else [],
     }
+
+
+def _must_be_left(shelter: Shelter) -> bool:
+    """A closed shelter is on no order's list, although people may still come to it."""
+    orders = instructions_queries.load_orders(shelter.room.situation)
+    return decide(shelter.location, orders).instruction == Instruction.LEAVE
 
 
 def _list_registered_people(shelter: Shelter, user: User | None) -> list[RegisteredPerson]:
