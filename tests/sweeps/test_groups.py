@@ -12,7 +12,9 @@ from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.crisis import actions
 from boucle.during.crisis.group import queries
-from boucle.during.crisis.people.actions import comparisons, mentions, new_cases
+from boucle.during.crisis.people.actions import comparisons, mentions, new_cases, rounds
+from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
+from boucle.during.mutual_aid.models import Callee
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
@@ -129,6 +131,24 @@ def test_a_group_is_asked_to_handle_only_what_it_may_act_on(hosting, access, rou
     assert "Paul Blanc" in page.text
     buttons = [each.text_content().strip() for each in html.fromstring(page.text).xpath("//main//a")]
     assert ("Traiter" in buttons) == (access == GroupAccess.ACT)
+
+
+@pytest.mark.parametrize("starter", ["limonest", "group"])
+def test_a_commune_can_still_phone_those_whom_its_group_lists(hosting, starter):
+    town = hosting.limonest
+    territories_actions.set_group_access(commune=town.place, access=GroupAccess.ACT)
+    register_actions.import_people(territory=town.place, user=town.lead, people=PEOPLE[:1])
+    submit(visit(getattr(hosting, starter)), reverse("mutual_aid:campaigns", args=[town.place.slug]))
+    rounds.start_round(room=crisis(hosting.group).room, user=hosting.group.lead)
+    in_crisis.follow_crises()
+    callee = Callee.objects.get(campaign__territory=town.place)
+    urls = [reverse("mutual_aid:campaign", args=[callee.campaign_id]), reverse("mutual_aid:one_call", args=[callee.pk])]
+    assert [visit(town).get(url, follow=True).status_code for url in urls] == [200, 200]
+    page = submit(visit(town), urls[1], outcome="visit", follow=True)
+    submit(visit(town), page, claim="1")
+    assert cases_queries.select_cases(crisis(hosting.group)).get().taken_by == town.lead
+    assert submit(visit(town), urls[1], outcome="fine", follow=True).status_code == 200
+    assert cases_queries.select_cases(crisis(hosting.group)).get().status == "well"
 
 
 def read_public_pages(place):

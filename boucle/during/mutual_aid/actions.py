@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases.actions import reports
 from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.models import Case
 from boucle.during.mutual_aid import events
 from boucle.during.mutual_aid.enums import OPEN_STAGES, Outcome, Stage
 from boucle.during.mutual_aid.matching import identity
@@ -193,7 +194,10 @@ def claim_callee(*, callee: Callee, user: User) -> None:
         for each in select_other_open_calls(callee)
         if (each.outcome, each.is_urgent) == (callee.outcome, callee.is_urgent)
     ]
-    Callee.objects.filter(pk__in=[callee.pk, *same_status_ids]).update(owner=user, attention_at=clock.now() + snooze)
+    until = clock.now() + snooze
+    Callee.objects.filter(pk__in=[callee.pk, *same_status_ids]).update(owner=user, attention_at=until)
+    if callee.case:
+        Case.objects.filter(pk__in=(callee.case.pk, callee.case.root_id)).update(taken_by=user, taken_until=until)
 
 
 def lock_need(need: Need) -> Need:

@@ -13,7 +13,6 @@ from django.utils import formats
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.cases.models import Case
 from boucle.during.mutual_aid.actions import claim_callee
 from boucle.during.mutual_aid.board.access import get_board_territory
 from boucle.during.mutual_aid.calls import actions
@@ -30,6 +29,7 @@ from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, form_pages
 from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
@@ -135,6 +135,16 @@ def _get_campaign(request: HttpRequest, number: int) -> Campaign:
     return campaign
 
 
+def _is_run_from_crisis(request: MemberRequest, campaign: Campaign) -> bool:
+    situation = campaign.open_situation
+    return situation is not None and not campaign.ended_at and _may_enter(request, situation)
+
+
+def _may_enter(request: MemberRequest, situation: Situation) -> bool:
+    """A commune's staff cannot enter their group's room, so they keep the campaign's own pages."""
+    return accounts_rules.can(request.user, Right.SEE, territory_id=situation.territory_id, theme_id=None)
+
+
 @member_view("GET", "POST")
 def campaign_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     """List a campaign's callees, most worrying first. A POST adds any registered people who are not listed yet."""
@@ -145,7 +155,7 @@ def campaign_detail(request: MemberRequest, number: int) -> HttpResponseBase:
             request, _("Your changes are saved."), lambda: actions.add_callees(campaign=campaign, people=missing)
         )
         return redirect("mutual_aid:campaign", campaign.pk)
-    if campaign.open_situation and not campaign.ended_at:
+    if _is_run_from_crisis(request, campaign):
         return redirect("crisis:people", campaign.situation_id)
     counts = campaign.counts or actions.count_outcomes(campaign)
     callees = select_callees().filter(campaign=campaign).select_related("contact").prefetch_related("attempts")
@@ -168,7 +178,7 @@ def campaign_detail(request: MemberRequest, number: int) -> HttpResponseBase:
 def claim_next_call(request: MemberRequest, number: int) -> HttpResponseBase:
     """Claim the next callee who is due and redirect to their call page."""
     campaign = _get_campaign(request, number)
-    if campaign.open_situation and not campaign.ended_at:
+    if _is_run_from_crisis(request, campaign):
         return redirect("crisis:next_call", campaign.situation_id, preserve_request=True)
     callee = actions.claim_next_callee(campaign=campaign, user=request.user)
     if callee is None:
@@ -182,15 +192,17 @@ def call_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     """Show a callee and the script, and record the call's outcome."""
     callee = get_object_or_404(Callee.objects.select_related("campaign", "contact"), pk=number)
     campaign = _get_campaign(request, callee.campaign_id)
+    case_route = _find_case_route(request, callee, campaign)
     if "claim" in request.POST:
-        if callee.case:
-            return redirect(_build_case_url(callee.case, campaign, "crisis:party_claim"), preserve_request=True)
-        claim_callee(callee=callee, user=request.user)
+        if case_route:
+            return redirect(reverse("crisis:party_claim", args=case_route), preserve_request=True)
+        claim_callee(callee=_read_state(callee), user=request.user)
         return redirect("mutual_aid:one_call", callee.pk)
     if (form := CallForm(request.POST)).is_valid():
         return _record_call(request, callee, form.cleaned_data)
-    if callee.case:
-        return redirect(_build_case_url(callee.case, campaign, "crisis:party"))
+    if case_route:
+        return redirect("crisis:party", *case_route)
+    callee = _read_state(callee)
     register_actions.log_access(
         territory=campaign.territory, user=request.user, action=Access.VIEW, contacts=[callee.contact]
     )
@@ -207,9 +219,16 @@ def call_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     return render(request, "mutual_aid/calls/call.html", context)
 
 
-def _build_case_url(case: Case, campaign: Campaign, route: str) -> str:
-    """In a crisis, a person has one page, on its list of people."""
-    return reverse(route, args=[(campaign.open_situation or case.situation).pk, case.root_id])
+def _read_state(callee: Callee) -> Callee:
+    return read_case(select_callees().get(pk=callee.pk)) if callee.case else callee
+
+
+def _find_case_route(request: MemberRequest, callee: Callee, campaign: Campaign) -> tuple[int, int] | None:
+    """In a crisis, a person has one page, on its list of people. Return the ids of that crisis and of their case."""
+    if callee.case is None:
+        return None
+    situation = campaign.open_situation or callee.case.situation
+    return (situation.pk, callee.case.root_id) if _may_enter(request, situation) else None
 
 
 def _record_call(request: MemberRequest, callee: Callee, data: dict[str, Any]) -> HttpResponseBase:
