@@ -239,7 +239,7 @@ class GuestsField(forms.CharField):
         super().__init__(
             label=gettext_lazy("Referents to invite"),
             help_text=gettext_lazy(
-                "One address per line. For one theme only, add a semicolon and the theme: lea@example.org ; Se soigner"
+                "One address per line. For one theme only, add a semicolon and the theme: lea@example.org; Getting care"
             ),
             required=False,
             widget=textarea(4),

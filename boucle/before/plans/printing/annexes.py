@@ -17,6 +17,7 @@ from boucle.before.plans.sheets.blocks import iter_exposed_shelters
 from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Discipline, StakeType
 from boucle.before.town.exposure import queries as exposure_queries
+from boucle.before.town.records import numbers
 from boucle.commons.maps.queries.drawing import PlanMap
 from boucle.foundation.core.text import fold
 from boucle.foundation.documents.blocks import Boxes, Drawing, Paragraph, Part, Person, Table
@@ -45,7 +46,7 @@ def list_meeting_parts(whole_plan: PlanContent) -> Iterator[Part]:
 def list_number_parts(whole_plan: PlanContent) -> Iterator[Part]:
     """Yield the numbers that the town does not type, unless its directory has them."""
     listed = {phone for row in whole_plan.people for phone in parts.build_person(row).phones}
-    known = [*whole_plan.partner_lines, *whole_plan.plan.territory.national.emergency.directory]
+    known = [*whole_plan.partner_lines, *numbers.list_national_numbers(whole_plan.plan.territory)]
     if rows := [(name, phone) for name, phone in known if phone not in listed]:
         yield Part(_("Useful numbers"), blocks=[Table("", (pgettext("entry", "Name"), _("Phone")), rows)])
 

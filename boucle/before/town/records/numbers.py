@@ -18,7 +18,11 @@ DUTY_LINE = re.compile(r"astreinte( (inter)?communale| de la (commune|mairie))?|
 
 
 def list_public_numbers(town: Territory) -> list[Number]:
-    return [*filter(None, [find_hall_number(town)]), *town.national.emergency.directory]
+    return [*filter(None, [find_hall_number(town)]), *list_national_numbers(town)]
+
+
+def list_national_numbers(town: Territory) -> list[Number]:
+    return [(str(name), phone) for name, phone in town.national.emergency.directory]
 
 
 def find_hall_number(town: Territory) -> Number | None:
@@ -45,7 +49,7 @@ def map_duty_lines(town_ids: Collection[int]) -> dict[int, str]:
 
 
 def list_outside_numbers(town: Territory) -> list[Number]:
-    return [*list_partner_lines(town), *town.national.emergency.directory]
+    return [*list_partner_lines(town), *list_national_numbers(town)]
 
 
 def list_partner_lines(town: Territory) -> list[Number]:

@@ -49,10 +49,10 @@ BELGIUM = Country(
         buttons=(Link(_("101 police"), "tel:101"),),
         others=_('In writing: the 112 BE app. Suicide prevention: <a href="tel:080032123">0800 32 123</a>.'),
         directory=(
-            ("Centrale d’urgence (pompiers, ambulance)", "112"),
-            ("Police (urgences)", "101"),
-            ("Tempête ou inondation, sans danger de mort", "1722"),
-            ("Centre Antipoisons", "070 245 245"),
+            (_("Emergency centre (fire brigade, ambulance)"), "112"),
+            (_("Police (emergencies)"), "101"),
+            (_("Storm or flood, with no danger to life"), "1722"),
+            (_("Poison centre"), "070 245 245"),
         ),
     ),
     alerting=Alerting(

@@ -37,12 +37,12 @@ FRANCE = Country(
         ),
         in_sms=_("call 112, or text 114"),
         directory=(
-            ("Numéro d’urgence européen", "112"),
-            ("Sapeurs-pompiers", "18"),
-            ("SAMU", "15"),
-            ("Police ou gendarmerie", "17"),
-            ("Urgences par SMS (personnes sourdes ou malentendantes)", "114"),
-            ("Urgence sécurité gaz (GRDF)", "0 800 47 33 33"),
+            (_("European emergency number"), "112"),
+            (_("Fire and rescue service"), "18"),
+            (_("Ambulance (SAMU)"), "15"),
+            (_("Police or gendarmerie"), "17"),
+            (_("Emergencies by SMS (for deaf or hard of hearing people)"), "114"),
+            (_("Gas emergencies (GRDF)"), "0 800 47 33 33"),
         ),
     ),
     alerting=Alerting(

@@ -27,7 +27,7 @@ class Emergency(NamedTuple):
     buttons: tuple[Link, ...] = ()  # beside 112
     others: Text = ""
     in_sms: Text = _("call 112")
-    directory: tuple[tuple[str, str], ...] = ()  # whose number it is, and the number, as a plan prints them
+    directory: tuple[tuple[Text, str], ...] = ()  # whose number it is, and the number, as a plan prints them
 
 
 class Alerting(NamedTuple):
