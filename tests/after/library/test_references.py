@@ -112,6 +112,12 @@ def test_a_citation_follows_iso_690_in_french() -> None:
     assert other.startswith("LORIOT, Barnabé, [sans date]")
 
 
+def test_a_citation_has_english_terms_for_an_english_reader() -> None:
+    article, page, other = citations.format_citations(formats.FORMATS["bibtex"].parse(BIBTEX).items, "en")
+    assert "Octave and VILLE DE BRON" in article and "May 2029" in article
+    assert "[online]" in page and "no date" in other
+
+
 def test_a_citation_preserves_french_title_case_whatever_the_declared_language() -> None:
     english = {"id": "a", "type": "book", "title": "Tenir sans pompe", "language": "en"}
     assert "Tenir sans pompe" in citations.format_citations([english])[0]

@@ -247,3 +247,11 @@ def test_a_day_right_below_the_heading_of_a_session_is_its_own() -> None:
         ("2026-11-13", 1),
     ]
     assert found.warnings == []
+
+
+def test_english_headings_open_the_same_parts() -> None:
+    lines = ["CONTENTS", "22/11/2026", "Session 1 – Water.....2", "SESSION 1 – Water", "Speakers:", "- Ann Lee (nurse)"]
+    lines += ["LEADS", "→ Store water.", "FIELDWORK", "- A standpipe.", "RESOURCES", "- *Drinking*, 2024."]
+    [session] = report_parser.parse_report("\n\n".join(lines)).sessions
+    assert (session.date, [each.name for each in session.speakers]) == ("2026-11-22", ["Ann Lee"])
+    assert [each.text for each in session.pieces] == ["Store water.", "A standpipe.", "*Drinking*, 2024."]

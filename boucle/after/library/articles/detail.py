@@ -19,6 +19,7 @@ from boucle.after.library.queries import Speaker
 from boucle.after.library.references.items import build_item
 from boucle.commons.search.fulltext import related
 from boucle.commons.search.lists import projection
+from boucle.foundation.core.languages import get_language_code
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.lifecycle import registry
@@ -93,7 +94,7 @@ def build_article_detail(article: Article) -> ArticleDetail:
         redo=_render_text(_fill_alt_text(article.redo, descriptions), images, "refaire"),
         sources=_render_text(_fill_alt_text(article.sources, descriptions), images, "sources"),
         unreferenced_images=articles_images.list_unreferenced_images(article, stored),
-        citation=mark_safe(citations.format_citations([item])[0]),
+        citation=mark_safe(citations.format_citations([item], get_language_code())[0]),
         coins=citations.build_coins(item, COINS_REFERRER),
         tags=citations.build_meta_tags(item),
         address=get_article_url(article),

@@ -1,10 +1,11 @@
-"""Format citations in the French ISO 690 author-date style, and build the page metadata that Zotero reads.
+"""Format citations in the ISO 690 author-date style, and build the page metadata that Zotero reads.
 
 The metadata are COinS (https://ocoins.info, NISO Z39.88-2004) and Highwire Press `citation_*` tags.
 """
 
+import io
 import re
-from functools import lru_cache
+from functools import cache
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode
@@ -17,6 +18,7 @@ from boucle.after.library.engine import items
 from boucle.after.library.engine.items import Item
 
 STYLE = Path(__file__).parents[1] / "data" / "iso690-author-date-fr-no-abstract.csl"
+FRENCH_TERMS = re.compile(rb"(?s)<locale>.*?</locale>")  # the style sets them whatever the locale
 ALLOWED_TAGS = {"i", "b", "sup", "sub"}
 URL_PATTERN = re.compile(r"https?://[^\s<]+[^\s<.,;)]")
 # The citation style leaves stray punctuation where a field is empty. These patterns remove it.
@@ -24,7 +26,7 @@ PUNCTUATION_FIXES = (
     (re.compile(r"\. \.(?= )"), "."),
     (re.compile(r"\s+([.,])(?= |$)"), r"\1"),
     (re.compile(r"\s{2,}"), " "),
-    (re.compile(r"(?:,| et) et al\.", re.IGNORECASE), " et al."),  # `names.ET_AL` is rendered as one more author
+    (re.compile(r"(?:,| et| and) et al\.", re.IGNORECASE), " et al."),  # `names.ET_AL` is rendered as one more author
 )
 GENRES = {
     "article-journal": ("journal", "article"),
@@ -37,16 +39,19 @@ GENRES = {
 }
 
 
-@lru_cache(maxsize=1)
-def _load_style() -> Any:
+@cache
+def _load_style(language: str) -> Any:
+    if language == "en":
+        source = io.BytesIO(FRENCH_TERMS.sub(b"", STYLE.read_bytes()).replace(b"&#160;:", b":"))
+        return CitationStylesStyle(source, locale="en-GB", validate=False)
     return CitationStylesStyle(str(STYLE), locale="fr-FR", validate=False)
 
 
-def format_citations(csl_items: list[Item]) -> list[str]:
-    """Return each item's citation as sanitised HTML, in order, with URLs as links."""
+def format_citations(csl_items: list[Item], language: str = "fr") -> list[str]:
+    """Return each item's citation as sanitised HTML, in order, with URLs as links. `language` is "fr" or "en"."""
     keyed = [{**item, "id": f"i{number}", "language": "fr"} for number, item in enumerate(csl_items)]
     source = CiteProcJSON(keyed)
-    bibliography = CitationStylesBibliography(_load_style(), source, formatter.html)
+    bibliography = CitationStylesBibliography(_load_style(language), source, formatter.html)
     for item in keyed:
         bibliography.register(Citation([CitationItem(item["id"])]))
     rendered = dict(zip(bibliography.keys, (str(line) for line in bibliography.bibliography()), strict=True))

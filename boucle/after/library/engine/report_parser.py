@@ -16,7 +16,7 @@ from boucle.after.library.engine.report_pieces import Piece
 from boucle.foundation.core import text as core_text
 
 SESSION_PATTERN = re.compile(r"^#*\s*SESSION\s+(\d+)\s*[–—:.-]+\s*(.+?)\s*$", re.IGNORECASE)
-TOC_HEADING_PATTERN = re.compile(r"^#*\s*(sommaire|table des mati[eè]res)\s*:?$", re.IGNORECASE)
+TOC_HEADING_PATTERN = re.compile(r"^#*\s*(sommaire|table des mati[eè]res|contents)\s*:?$", re.IGNORECASE)
 TOC_LINE_PATTERN = re.compile(r"^(.*?)\s*\.{3,}\s*\d+\s*$")
 SPEAKER_PATTERN = re.compile(
     r"^(?:[-*•→]\s+)?(?:\*\*(?P<bold>.+?)\*\*|(?P<plain>[^(,–—:]+?))"
@@ -24,11 +24,11 @@ SPEAKER_PATTERN = re.compile(
 )
 PARENTHESES_PATTERN = re.compile(r"^\((.+)\)\.?$")
 SECTION_PREFIXES = (
-    ("speakers", ("intervenant", "participant", "orateur", "temoin")),
-    ("lead", ("piste",)),
-    ("fieldwork", ("terrain",)),
+    ("speakers", ("intervenant", "participant", "orateur", "temoin", "speakers")),
+    ("lead", ("piste", "leads")),
+    ("fieldwork", ("terrain", "fieldwork")),
     ("question", ("questions des praticiens", "questions de recherche", "questions aux chercheurs")),
-    ("reference", ("ressource", "reference", "bibliographie")),
+    ("reference", ("ressource", "reference", "bibliographie", "resources")),
 )
 MAX_HEADING_LENGTH = 60
 MIN_TITLE_SIMILARITY = 90  # out of 100: a heading may differ by a typo or two from its line in the table of contents
