@@ -7,10 +7,11 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any, TypedDict, cast
 
+from django.conf import settings
 from django.db.models import F, OuterRef, Q, QuerySet, Subquery, prefetch_related_objects
 
 from boucle.foundation.core import clock, fast_select, formatting, stock_phrases
-from boucle.foundation.core.languages import site_language, use_resident_language
+from boucle.foundation.core.languages import site_language, use_language, use_resident_language
 from boucle.foundation.situations import registry
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.situations.models import Situation, SituationQuerySet, Template, Theme
@@ -277,6 +278,8 @@ def build_default_name(event: object, territory: Territory) -> str:
 
 
 def _localize(text: str, territory: Territory) -> str:
+    """Return a template's French text with the country's words, and in the site's language if it is a stock phrase."""
     for french, local in territory.national.model_words.items():
         text = text.replace(french, local)
-    return text
+    with use_language(settings.LANGUAGE_CODE, territory.national):
+        return stock_phrases.translate(text)

@@ -6,6 +6,7 @@ and postal codes. `StreetWord` and `StreetWordUse` are an inverted index of stre
 
 from typing import Self
 
+from django.conf import settings
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
@@ -86,7 +87,7 @@ class Territory(models.Model):
     @property
     def languages(self) -> tuple[str, ...]:
         """The languages of its alerts, its own first."""
-        return tuple(dict.fromkeys(filter(None, (self.own_language, *self.national.languages))))
+        return tuple(dict.fromkeys((self.own_language or settings.LANGUAGE_CODE, *self.national.languages)))
 
     @property
     def is_guest(self) -> bool:

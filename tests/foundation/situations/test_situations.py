@@ -16,7 +16,7 @@ from boucle.foundation.situations.enums import Nature, Phase
 from boucle.foundation.situations.models import ArchiveRow, Situation, Template, Theme
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.factories import accounts, contributions, situations
+from tests.factories import accounts, contributions, plans, situations
 
 pytestmark = pytest.mark.django_db
 
@@ -68,6 +68,16 @@ def test_a_belgian_territory_gets_belgian_emergency_numbers() -> None:
         output = "\n".join([found["name"], found.get("introduction", ""), found.get("banner", ""), *lists])
         assert set(re.findall(r"\*\*([\d ]+)\*\*", output)) <= {"112", "0800 30 030"}, template.slug
         assert re.findall(r".{0,40}\b(?:15|17|18|11[4-9]|39 ?19|31 ?14)\b", output) == [], template.slug
+
+
+def test_an_english_site_starts_situations_contributions_and_alerts_in_english(settings) -> None:
+    settings.LANGUAGE_CODE = "en"
+    situations.loaded()
+    place = contributions.commune()
+    found = queries.build_template_fields(queries.find_template("confinement-sanitaire"), place)
+    assert found["banner"] == "Outings are limited: mutual aid goes on."
+    assert place.languages == ("en", "fr")
+    assert plans.section(plans.plan(place)).contribution.language == "en"
 
 
 def test_loading_templates_again_changes_nothing() -> None:

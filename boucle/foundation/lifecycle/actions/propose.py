@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any, TypedDict, Unpack
 from uuid import UUID
 
+from django.conf import settings
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
@@ -79,7 +80,7 @@ def propose(
         created_at=clock.now(),
         **{"licence": territory.national.licence.code, **options},
     )
-    lifecycle_content.set_shared_fields(contribution, content)
+    lifecycle_content.set_shared_fields(contribution, {"language": settings.LANGUAGE_CODE, **content})
     routing.set_first_assignee(contribution)
     on_created = prepare(contribution) if prepare else on_created
     result = ProposalResult(contribution, secret, True)
