@@ -3,15 +3,11 @@
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from boucle.before.plans import actions
-from boucle.before.plans.activation.actions.scenarios import update_scenario
 from boucle.before.plans.adoption import actions as adoption_actions
 from boucle.before.plans.interview import actions as interview_actions
 from boucle.before.plans.interview import steps
 from boucle.before.plans.models import Plan
-from boucle.before.plans.sections.actions import revise_section
 from boucle.demo import town_records
-from boucle.demo.seed import localize
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.territories.enums import Level
@@ -31,18 +27,6 @@ def adopt_plan(
         assert form.is_saved, [form.errors, *(row.form.errors for row in form.rows)]
     town_records.seed_records(place, user, records)
     plan = interview_actions.create_plans(territory=place, user=user)
-    _localize_plan(plan, user)
     complete()
     adoption_actions.adopt_plan(plan=plan, user=user, on=clock.today(), publishes_leaflet=place.level == Level.COMMUNE)
     return plan
-
-
-def _localize_plan(plan: Plan, user: User) -> None:
-    """A commune's model plan is a French legal text. The English demo rewrites the parts that the tour shows."""
-    actions.update_plan(plan=plan, user=user, name=localize(plan.name))
-    for section in plan.sections.select_related("contribution"):
-        content = {"title": section.contribution.title, "text": section.contribution.text}
-        if localize(content) != content:
-            revise_section(section=section, user=user, content=localize(content))
-    for scenario in plan.scenarios.all():
-        update_scenario(scenario=scenario, user=user, name=localize(scenario.name), measures=scenario.measures.all())

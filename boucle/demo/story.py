@@ -12,6 +12,7 @@ from django.db import transaction
 
 from boucle.demo import garon_valley, liege_basin, lockdown, villeurbanne
 from boucle.demo.consultations import consent, delphi, dots, living_lab, opinions, short_rounds
+from boucle.demo.seed import localize
 from boucle.demo.villeurbanne import flood, listings, notebook, plan, recovery, shedding
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language
@@ -20,6 +21,7 @@ from boucle.foundation.lifecycle.models import Delivery
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.server.models import StoredSetting
 from boucle.foundation.situations import actions as situations_actions
+from boucle.foundation.situations.models import Template
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories import data as territories_data
@@ -27,6 +29,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.opinions import maps
 
 SEEDED_PARTS_SETTING = "BOUCLE_DEMO_PARTS"
+TEMPLATE_TEXTS = ("introduction", "instructions", "common_searches")
 
 
 @dataclass(frozen=True)
@@ -42,8 +45,16 @@ def _open_territories() -> None:
     territories_actions.load_territories(places=[*rhone, *belgium])
     situations_actions.load_themes()
     situations_actions.load_templates()
+    _localize_templates()
     villeurbanne.open_town()
     liege_basin.open_basin()
+
+
+def _localize_templates() -> None:
+    """Translate the texts of the model situations that Boucle has in French only, for the English demo."""
+    for template in Template.objects.all():
+        texts = {name: template.content[name] for name in TEMPLATE_TEXTS if name in template.content}
+        Template.objects.filter(pk=template.pk).update(content=template.content | localize(texts))
 
 
 def _load_all_communes() -> None:

@@ -1,7 +1,6 @@
 """A commune's language, a visitor's, and the pages and messages that exist in only some."""
 
 import re
-import tomllib
 from types import SimpleNamespace
 
 import polib
@@ -11,6 +10,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import translation
 
+from boucle.before.plans.interview import model_text
 from boucle.during.cases import engine
 from boucle.during.cases.engine.sms_answers import read_sms_answer
 from boucle.during.cases.models import Case
@@ -285,8 +285,7 @@ def test_plain_good_news_raises_no_doubt_of_danger(words):
 
 
 def test_the_model_plans_risks_have_their_names_in_german():
-    path = translations.ROOT / "boucle/before/plans/data/model_plan/hazards.toml"
-    names = [each["name"] for each in tomllib.loads(path.read_text(encoding="utf-8")).values()]
+    names = [each["name"] for each in model_text.load("hazards").values()]
     with languages.use_resident_language("de"):
         assert [each for each in names if stock_phrases.find_translation(each) is None] == []
 

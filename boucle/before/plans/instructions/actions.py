@@ -11,6 +11,7 @@ from boucle.before.plans.entries.actions import log_changes
 from boucle.before.plans.entries.presets import ACTIVE_STATES
 from boucle.before.plans.instructions import paragraph
 from boucle.before.plans.instructions.alerts import compose_alert
+from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Message, Section
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.town.enums import EntryVerb
@@ -46,7 +47,7 @@ def clear_review(*, entries: Sequence[Entry], verb: EntryVerb, **kwargs: Any) ->
 
 def _review_message(message: Message, risk: Risk, former: str, user: User | None) -> None:
     """Rewrite a message unless somebody wrote it themselves. Either way it is to review."""
-    sender, colon, body = message.text.partition(" : ")
+    sender, colon, body = message.text.partition(model_text.get_colon())
     is_generated = body in (compose_alert(risk.hazard, former), compose_alert(risk.hazard, ""))
     new = compose_alert(risk.hazard, risk.instructions)
     text = f"{sender}{colon}{new}" if body and new and is_generated else message.text

@@ -31,7 +31,6 @@ from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
 
 RETENTION = timedelta(days=90)
-HAZARD_PARAGRAPHS = {"trigger": "Déclenchement"}
 
 
 @transaction.atomic
@@ -179,13 +178,13 @@ def _add_scenarios(draft: Draft, plan: Plan, parent: Section | None, codes: list
     card_steps = list(Measure.objects.filter(section__plan=plan, card__isnull=False))
     taken = set(plan.scenarios.values_list("name", flat=True))
     templates = {template.slug: template for template in Template.objects.all()}
-    paragraphs = draft.country.get("paragraphs", HAZARD_PARAGRAPHS)
+    paragraphs = draft.shared["paragraphs"]
     for code in codes:
         hazard = draft.hazards[code]
         fields: dict[str, Any] = {"hazard": "" if code == Hazard.OTHER else code}
         text = "\n\n".join(f"**{label}.** {hazard[key]}" for key, label in paragraphs.items() if key in hazard)
         is_described = draft.imported.find_section(hazard.get("topic", ""))
-        title = f"{hazard['name']} : actions" if is_described else hazard["name"]
+        title = f"{hazard['name']}{model_text.get_colon()}actions" if is_described else hazard["name"]
         section = sections_actions.add_section(
             plan=plan, user=user, parent=parent, title=title, text=text, phase=parent.phase if parent else "", **fields
         )

@@ -15,7 +15,7 @@ from boucle.before.town.models import Risk
 from boucle.before.town.review import queries as review_queries
 from boucle.foundation.core import sms
 from boucle.foundation.core.columns import fit
-from boucle.foundation.core.languages import site_language, use_language
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.territories.models import Territory
 
 Row = dict[str, Any]  # an entry's fields
@@ -55,7 +55,7 @@ class Draft:
     def _build_terms(self, terms: dict[str, str]) -> dict[str, str]:
         channels = self.answers["equipment"]["channels"]
         rules = model_text.fill(model_text.load("shared")["channels"], terms)
-        with use_language("fr"):
+        with site_language():
             channel_names = ", ".join(str(Channel(code).label) for code in channels)
         risks = self.answers["risks"]
         references = self.model["references"]
@@ -123,10 +123,13 @@ class Draft:
         """Return the model action cards, except for roles that already have a card in the imported plan."""
         own = {card.role for card in self.imported.list_entries(Content.CARDS)}
         return [
-            {"title": f"Fiche réflexe : {self.get_role(key)['role']}", "steps": steps, **self.get_role(key)}
+            {"title": self._format_card_title(key), "steps": steps, **self.get_role(key)}
             for key, steps in (self.shared["cards"] | self.country.get("cards", {})).items()
             if self.get_role(key)["role"] not in own
         ]
+
+    def _format_card_title(self, key: str) -> str:
+        return f"{self.shared['card']}{model_text.get_colon()}{self.get_role(key)['role']}"
 
     def _list_alerts(self) -> list[Row]:
         own = {each.hazard: each.instructions for each in self._risks if each.instructions}
@@ -135,15 +138,16 @@ class Draft:
                 (code, hazard["name"], compose_alert(code, own.get(code, "")))
                 for code, hazard in self._named_hazards.items()
             ]
-        alerts += [("", title, text) for title, text in self.shared["alerts"]]
+        alerts += [("", title, model_text.localize_alert(text)) for title, text in self.shared["alerts"]]
         written = self.imported.list_entries(Content.MESSAGES) if self.imported.is_drafted else []
         if self.imported.is_drafted:
             alerts = [each for each in alerts if each[0] not in {"", *(message.hazard for message in written)}]
         sender = sms.transliterate(self.territory.name)
         chosen = self.answers["equipment"]["channels"] or [message.channel for message in written]
         channel = next((each for each in MESSAGE_CHANNELS if each in chosen), Channel.DOOR)
+        common = {"channel": channel, "language": model_text.get_language()}
         return [
-            {"title": title, "hazard": code, "channel": channel, "text": f"{sender} : {text}"}
+            {"title": title, "hazard": code, "text": f"{sender}{model_text.get_colon()}{text}", **common}
             for code, title, text in alerts
         ]
 
@@ -181,11 +185,11 @@ class GroupDraft(Draft):
     def _list_cards(self) -> list[Row]:
         """The cards are open, so that the communes can read what to expect from each role."""
         own = {card.role for card in self.imported.list_entries(Content.CARDS)}
-        cards = [
-            {**self.get_role(key), "steps": steps, "is_open": True} for key, steps in self.country["cards"].items()
+        return [
+            {"title": self._format_card_title(key), "steps": steps, "is_open": True, **self.get_role(key)}
+            for key, steps in self.country["cards"].items()
+            if self.get_role(key)["role"] not in own
         ]
-        prefix = self.country["terms"]["card"]
-        return [card | {"title": f"{prefix} {card['role']}"} for card in cards if card["role"] not in own]
 
     def _list_recovery_steps(self) -> list[Row]:
         return [self.country["competences"][key] for key in self.answers["support"]["competences"]]

@@ -1,4 +1,4 @@
-"""Load the model plans of `data/model_plan`, and fill in their placeholders."""
+"""Load the model plans of `data/model_plan` in the site's language, and fill in their placeholders."""
 
 import re
 import tomllib
@@ -15,11 +15,22 @@ from boucle.foundation.territories.models import Territory
 DATA_DIR = Path(__file__).resolve().parents[1] / "data" / "model_plan"
 PLACEHOLDER = re.compile(r"\{(\w+)\}")
 COUNTRIES = ("FR", "BE")
+FRENCH = "fr"
+
+
+def get_language() -> str:
+    """Return the language of model texts. It is the site's, not the reader's, because they are stored."""
+    return settings.LANGUAGE_CODE[:2]
+
+
+def load(name: str) -> dict[str, Any]:
+    return load_file(DATA_DIR / f"{name.lower()}.toml", get_language())
 
 
 @lru_cache
-def load(name: str) -> dict[str, Any]:
-    return tomllib.loads((DATA_DIR / f"{name.lower()}.toml").read_text(encoding="utf-8"))
+def load_file(path: Path, language: str) -> dict[str, Any]:
+    """Parse a TOML file, and replace each table that has `fr` and `en` by its value in this language."""
+    return dict(_localize(tomllib.loads(path.read_text(encoding="utf-8")), language))
 
 
 def load_country(territory: Territory) -> dict[str, Any]:
@@ -32,13 +43,12 @@ def writes_pics(territory: Territory) -> bool:
 
 def load_model(territory: Territory) -> dict[str, Any]:
     """Return the model of the territory's plan: its country's, or the PICS for a French group of communes."""
-    return _load_pics(settings.LANGUAGE_CODE[:2]) if writes_pics(territory) else load(territory.country)
+    return _load_pics() if writes_pics(territory) else load(territory.country)
 
 
-@lru_cache
-def _load_pics(language: str) -> dict[str, Any]:
+def _load_pics() -> dict[str, Any]:
     country = load("fr")
-    own: dict[str, Any] = _localize(load("pics"), language)
+    own = load("pics")
     return own | {"service_patterns": country["service_patterns"], "terms": country["terms"] | own["terms"]}
 
 
@@ -47,8 +57,8 @@ def _localize(value: Any, language: str) -> Any:
         return [_localize(each, language) for each in value]
     if not isinstance(value, dict):
         return value
-    if "fr" in value:
-        return value.get(language, value["fr"])
+    if FRENCH in value:
+        return value.get(language, value[FRENCH])
     return {key: _localize(each, language) for key, each in value.items()}
 
 
@@ -58,7 +68,20 @@ def list_roles(model: dict[str, Any]) -> dict[str, Any]:
 
 
 def build_names(territory: Territory) -> dict[str, str]:
-    return {"of_commune": prefix_with_de(territory.name), "group": territory.name}
+    return {"of_commune": format_of_commune(territory.name), "group": territory.name}
+
+
+def format_of_commune(name: str) -> str:
+    return prefix_with_de(name) if get_language() == FRENCH else f"of {name}"
+
+
+def get_colon() -> str:
+    """Return a colon with its spaces, as it follows an alert's sender or a title's first words."""
+    return _format_colon(get_language())
+
+
+def _format_colon(language: str) -> str:
+    return " : " if language == FRENCH else ": "
 
 
 def list_hazard_codes() -> list[str]:
@@ -86,10 +109,19 @@ def _fill_text(text: str, terms: dict[str, str]) -> str:
     return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).format_map(terms).strip()
 
 
+def localize_alert(french: str) -> str:
+    """Return a model alert, without its sender, in the site's language."""
+    return str(load("alert_translations").get(french, {}).get(get_language(), french))
+
+
 def translate_alert(text: str) -> dict[str, str]:
     """Return the translations of an alert from the model plan, by language code. Return {} if its text was edited."""
-    sender, _colon, body = text.strip().partition(" : ")
-    return {language: f"{sender}: {each}" for language, each in load("alert_translations").get(body, {}).items()}
+    sender, _colon, body = text.strip().partition(get_colon())
+    for french, translations in load("alert_translations").items():
+        versions = {FRENCH: french, **translations}
+        if versions.pop(get_language(), None) == body:
+            return {language: f"{sender}{_format_colon(language)}{each}" for language, each in versions.items()}
+    return {}
 
 
 def prefix_with_de(name: str) -> str:

@@ -27,7 +27,7 @@ from boucle.foundation.core.text import fold
 from boucle.foundation.documents import blocks
 from boucle.foundation.documents.blocks import Block, Markdown, Part
 
-ORDER_TITLE = re.compile(r"(?i)\b(arrêté|ordonnance)\b")
+ORDER_TITLE = re.compile(r"(?i)\b(arrêté|ordonnance|model \w+ order)\b")
 
 
 def is_order(numbered: NumberedSection) -> bool:

@@ -32,10 +32,10 @@ COMMON_WORDS = LEVELS | frozenset(
 )
 SERVICE_NAMES = {
     "town_hall": re.compile(
-        r"^(standard )?(de la )?(mairie|hotel de ville|(maison|administration) communale|town hall)\b"
+        r"^(standard )?(de la )?(mairie|hotel de ville|(maison|administration) communale|town hall|municipal offices)\b"
     ),
-    "police": re.compile(r"\b(gendarmerie|commissariat|police (nationale|locale)|zone de police)\b"),
-    "fire": re.compile(r"\b(sdis|pompiers|(centre|zone) de secours)\b"),
+    "police": re.compile(r"\b(gendarmerie|commissariat|police (nationale|locale|zone)|zone de police)\b"),
+    "fire": re.compile(r"\b(sdis|pompiers|(centre|zone) de secours|fire and rescue|rescue zone)\b"),
     "prefecture": re.compile(r"\bprefecture\b"),
 }
 

@@ -42,7 +42,7 @@ AREA_FIELDS = {
 }  # by value of the field `to`
 BULLET = re.compile(r"^(?:[-–•*]|\d{1,2}[.)])\s*")
 UNNAMED_AREA = re.compile(
-    r"\b(?:secteur|zone|quartier|périmètre)s? (?:indiqué|concerné)e?s?\b(?!\s*[:(])", re.IGNORECASE
+    r"\b(?:(?:secteur|zone|quartier|périmètre)s? (?:indiqué|concerné)e?s?|area indicated)\b(?!\s*[:(])", re.IGNORECASE
 )
 
 

@@ -134,8 +134,12 @@ def find_preset_message(room: Room, key: str) -> PresetMessage | None:
 
 
 def detect_order_kind(message: PresetMessage) -> str:
-    """Return the kind of the gravest order that a message gives, or "". It may open with its sender and a colon."""
-    ordered = responses.detect_responses([message.text, message.text.partition(":")[2]])
+    """Return the kind of the gravest order that a message gives, or "". It may open with its sender and a colon.
+
+    A model alert in English gives the order of its French original, for which the detection is written.
+    """
+    text = model_text.translate_alert(message.text).get(model_text.FRENCH, message.text)
+    ordered = responses.detect_responses([text, text.partition(":")[2]])
     if responses.EVACUATE in ordered:
         return ZoneKind.EVACUATED
     return ZoneKind.CONFINED if responses.SHELTER in ordered else ""

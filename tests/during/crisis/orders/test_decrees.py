@@ -72,6 +72,18 @@ def test_an_evacuation_order_is_prefilled_issued_once_logged_and_printed(crew, m
     assert queries.build_initial(crew.room, DecreeKind.EVACUATION)["subject"] == ""
 
 
+def test_an_english_site_writes_and_prints_its_orders_in_english_with_the_plans_laws(crew, mayor, settings):
+    settings.LANGUAGE_CODE = "en"
+    law = "Having regard to the risk prevention plan of 3 May 2019;"
+    plans.section(plans.plan(crew.room.situation.territory), title="Model evacuation order", text=law)
+    order = issue(mayor, crew.room, "kind=evacuation", subject="Rue Haute")
+    assert order.text.splitlines()[:2] == [f"The mayor of {order.commune},", law]
+    url = f"/room/{crew.room.pk}/orders/{order.pk}/"
+    [printed] = read_pdf(mayor.get(f"{url}?pdf"))
+    assert all(each in printed for each in (f"Order no. {order.reference}", "until further notice", "Made on"))
+    assert "<strong>Orders:</strong>" in mayor.get(url).text
+
+
 def test_a_requisition_starts_from_the_plan_needs_an_end_and_keeps_its_holder_out_of_the_log(crew, mayor):
     fields = {
         "name": "Tracteur",

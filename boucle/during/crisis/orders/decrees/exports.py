@@ -10,11 +10,11 @@ from boucle.during.crisis.models import Decree
 from boucle.during.crisis.orders.decrees import wording
 from boucle.during.crisis.queries import is_exercise
 from boucle.foundation.core import formatting
-from boucle.foundation.core.languages import use_language
+from boucle.foundation.core.languages import get_language_code, site_language
 from boucle.foundation.documents import exports
 
 TEMPLATE = Path(__file__).parents[2] / "templates" / "crisis" / "decrees" / "decree.typ"
-LEAD = re.compile(r"(?:Article \w+\.|Arrête\s:)?")
+LEAD = re.compile(r"(?:Article \w+\.|Arrête\s:|Orders:)?")
 
 
 def split_paragraphs(decree: Decree) -> list[tuple[str, str]]:
@@ -25,10 +25,12 @@ def split_paragraphs(decree: Decree) -> list[tuple[str, str]]:
 
 
 def render_decree_pdf(decree: Decree) -> bytes:
-    with use_language(wording.LANGUAGE):
+    with site_language():
         content = {
             "commune": decree.commune,
-            "reference": decree.reference,
+            "language": get_language_code(),
+            "words": wording.get_words(),
+            "name": wording.format_name(decree),
             "title": decree.title,
             "paragraphs": split_paragraphs(decree),
             "date": formatting.format_datetime(decree.issued_at),

@@ -22,7 +22,8 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 MAX_SUBJECT_LENGTH = 500
-ORDER_TITLE = re.compile(r"\b(?:arrete|ordonnance)\b")
+ORDER_TITLE = re.compile(r"\b(?:arrete|ordonnance|model \w+ order)\b")
+CITED_LAW = re.compile(r"(?i)(?:vu|having regard to)\s")
 
 
 def select_in_force(room: Room) -> QuerySet[Decree]:
@@ -87,7 +88,7 @@ def list_plan_laws(territory: Territory, topic: str) -> list[str]:
             staff_text = section.staff_texts.order_by("-number").first()
             text = f"{section.contribution.text}\n{staff_text.text if staff_text else ''}"
             lines = (line.replace("*", "").strip("-• ") for line in text.splitlines())
-            return [line for line in lines if re.match(r"(?i)vu\s", line) and not re.search(r"…|\.\.\.|\[", line)]
+            return [line for line in lines if CITED_LAW.match(line) and not re.search(r"…|\.\.\.|\[", line)]
     return []
 
 

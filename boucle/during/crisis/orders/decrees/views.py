@@ -39,6 +39,7 @@ def decree_detail(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpRespon
         return HttpResponse(exports.render_decree_pdf(decree), content_type="application/pdf")
     context = {
         "order": decree,
+        "order_name": wording.format_name(decree),
         "paragraphs": exports.split_paragraphs(decree),
         "repeal": decree.repealed_by.first(),
         "is_in_force": queries.select_in_force(ctx.room).filter(pk=pk).exists(),

@@ -1,9 +1,7 @@
-"""Write an order from its model. Orders are in French, whatever the language of the page."""
+"""Write an order from its model. Orders are in the site's language, whatever that of the page."""
 
 import string
-import tomllib
 from collections.abc import Mapping
-from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -11,11 +9,19 @@ from boucle.before.plans.interview import model_text
 from boucle.during.crisis.models import Decree
 from boucle.during.crisis.orders.decrees import queries
 from boucle.foundation.core import formatting
-from boucle.foundation.core.languages import use_language
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.territories.models import Territory
 
 MODELS_PATH = Path(__file__).parents[2] / "data" / "decrees.toml"
-LANGUAGE = "fr"
+
+
+def get_words() -> dict[str, str]:
+    """Return the words that every order has, such as those beside its signature."""
+    return dict(_load_models()["words"])
+
+
+def format_name(decree: Decree) -> str:
+    return get_words()["name"].format(reference=decree.reference)
 
 
 def format_title(kind: str, repeals: Decree | None) -> str:
@@ -23,35 +29,35 @@ def format_title(kind: str, repeals: Decree | None) -> str:
 
 
 def format_authority(territory: Territory) -> str:
-    return f"Le {model_text.load(_get_country(territory))['terms']['mayor']}"
+    return get_words()["authority"].format(mayor=model_text.load(_get_country(territory))["terms"]["mayor"])
 
 
 def build_text(territory: Territory, kind: str, data: Mapping[str, Any], repeals: Decree | None) -> str:
     """Return an order's paragraphs, one per line. `data` is the cleaned data of a `DecreeForm`."""
     model = _load_models()["kinds"][kind]
     country = _load_models()[_get_country(territory)]
+    words = get_words()
     values = {name: value.rstrip(". ") for name, value in data.items() if isinstance(value, str)}
     values["repealed"] = repeals.reference if repeals else ""
-    values["until"] = "jusqu’à nouvel ordre"
+    values["until"] = words["until_further_notice"]
     if ends_at := data.get("ends_at"):
-        with use_language(LANGUAGE):
-            values["until"] = "jusqu’au " + formatting.format_datetime(ends_at)
+        with site_language():
+            values["until"] = words["until"].format(end=formatting.format_datetime(ends_at))
     articles = [each.format_map(values) for each in model["articles"] if _is_filled(each, values)]
     articles += [country["execution"], country["appeal"]]
     return "\n".join(
         [
-            f"{format_authority(territory)} {model_text.prefix_with_de(values['commune'])},",
+            f"{format_authority(territory)} {model_text.format_of_commune(values['commune'])},",
             *(queries.list_plan_laws(territory, model["topic"]) or country["laws"][kind]),
             model["grounds"].format_map(values),
-            "Arrête :",
+            words["orders"],
             *(f"Article {number}. {each}" for number, each in enumerate(articles, 1)),
         ]
     )
 
 
-@cache
 def _load_models() -> dict[str, Any]:
-    return tomllib.loads(MODELS_PATH.read_text(encoding="utf-8"))
+    return model_text.load_file(MODELS_PATH, model_text.get_language())
 
 
 def _get_country(territory: Territory) -> str:

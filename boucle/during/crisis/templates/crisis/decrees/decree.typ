@@ -1,8 +1,8 @@
-// A municipal order, to sign by hand. Orders are in French.
+// A municipal order, to sign by hand.
 #import "base.typ": *
-#let name = "Arrêté n° " + content.reference
+#let name = content.name
 #set document(title: name)
-#show: base.with(size: 11.5pt)
+#show: base.with(language: content.language, size: 11.5pt)
 #set page(paper: "a4", margin: 24mm, header: align(center, strong(content.trial)), footer: page-footer(dotted(content.commune, name)))
 #text(size: 13pt, weight: "bold", upper(content.commune))
 #v(8mm)
@@ -14,7 +14,7 @@
 #block(breakable: false, grid(
   columns: (1fr, 1fr),
   gutter: 10mm,
-  if content.is_notified [Notifié le #box(width: 1fr, repeat[.]) \ Signature du détenteur],
+  if content.is_notified [#content.words.served_on #box(width: 1fr, repeat[.]) \ #content.words.holders_signature],
   [#set par(justify: false)
-    Fait le #content.date \ #strong(content.signatory) \ #text(fill: grey)[Signature et cachet] #v(25mm)],
+    #content.words.made_on #content.date \ #strong(content.signatory) \ #text(fill: grey)[#content.words.signature] #v(25mm)],
 ))
