@@ -64,8 +64,7 @@ KEPT = {
 }
 # The guides also describe real sites, and quote the French words that these have.
 GUIDE_TERMS = re.compile(
-    "^arrêté$|“Modèle d’arrêté d’évacuation”|“Vu”|en continu|plan communal de sauvegarde"
-    "|“(?:Intervenants.:|PISTES|TERRAINS|QUESTIONS DES PRATICIENS|RESSOURCES)”"
+    "^arrêté$|“Modèle d’arrêté d’évacuation”|“Vu”|en continu|plan communal de sauvegarde|“QUESTIONS DES PRATICIENS”"
 )
 STREET = re.compile(
     r"\b(?:(?i:rue|avenue|boulevard|chemin|cours?|impasse|allée|montée|parvis|place|quai|route)|r\.)"
