@@ -92,6 +92,12 @@ def test_the_commune_can_settle_a_lookalike_of_its_groups_list(hosting, access, 
     assert [row.missing for row in event.communes if row.place == hosting.bron.place] in ([1], [missing])
 
 
+def test_a_namesake_does_not_show_a_commune_its_neighbours_resident(hosting):
+    record(hosting.group, "missing", address="7 rue des Lilas, Limonest")
+    record(hosting.bron, "missing")
+    assert not any("Lilas" in page.text for page in open_cases(hosting.bron))
+
+
 @pytest.mark.parametrize("access", RIGHTS)
 @pytest.mark.parametrize("is_by_resident", [False, True])
 def test_a_commune_s_call_for_help_is_kept_whomever_its_group_lists(hosting, access, is_by_resident):

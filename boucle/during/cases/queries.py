@@ -133,9 +133,11 @@ def select_known(situation: Situation) -> QuerySet[Case]:
 def select_linkable(situation: Situation, case: Case) -> QuerySet[Case]:
     """Select the rows that staff may say are this case: those that they know, and the lookalike that it asks about.
 
-    That one may be on the group's list alone. The group may not read a commune's names, so the commune must answer.
+    That one may be on the group's list alone, without a commune. The group may not read a commune's names, so the
+    commune must answer. It is never shown another commune's resident.
     """
-    asked = select_current(situation).filter(pk=case.similar_to_id or 0).values("pk")
+    unplaced = select_current(situation).filter(match_containing(situation.territory_id))
+    asked = unplaced.filter(pk=case.similar_to_id or 0).values("pk")
     return with_current(Case.objects.filter(_match_known(situation) | Q(pk__in=asked)), situation)
 
 
