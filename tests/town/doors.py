@@ -3,6 +3,7 @@
 from uuid import uuid4
 
 from django.urls import reverse
+from lxml import html
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts.subscribers.actions import dispatch
@@ -147,9 +148,16 @@ def end(ledger: Ledger, order: Order) -> None:
     ledger.town.note(f"Staff end the order for “{order.text}”.")
     form = ledger.secretary.get(_url(ledger, "end_order", order.zone_id))
     ticked = {"streets": True} if 'name="streets"' in form.text else {}
+    lifted_ids = html.fromstring(form.text).xpath("//input[@name='lifted'][@checked]/@value")
+    lifted = [each for each in ledger.orders if str(each.zone_id) in lifted_ids]
+    for each in lifted:
+        ledger.town.note(f"They leave ticked the order for “{each.text}”, which ends with it.")
+        houses = (resident.house for resident in ledger.residents if each.holds(resident.house))
+        assert all(map(order.holds, houses)), "It holds a home that did not have to leave."
     _approve(ledger, order, submit(ledger.secretary, form, "Vérifier avant l’envoi", **ticked))
-    ledger.orders.remove(order)
-    ledger.ended.append(order)
+    for each in (order, *lifted):
+        ledger.orders.remove(each)
+        ledger.ended.append(each)
 
 
 def _approve(ledger: Ledger, order: Order, page) -> None:

@@ -33,7 +33,8 @@ def list_steps(ledger: Ledger):
         doors.widen(ledger, order, (rng.choice(unnamed), rng.choice(list(PARTS))))
 
     def end():
-        doors.end(ledger, rng.choice(ledger.orders))
+        if ledger.orders:  # a return may have lifted the others
+            doors.end(ledger, rng.choice(ledger.orders))
 
     instructions = rng.sample(["leave", "stay", rng.choice(list(KINDS))], 3)
     steps = [*(partial(doors.give, ledger, draw_line(), instruction=each) for each in instructions), widen, end, end]
