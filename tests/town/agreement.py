@@ -1,6 +1,7 @@
 """The fourth and fifth checks, on what residents and staff read. A failure is a sentence about the town."""
 
 import re
+from collections import Counter
 
 from django.db.models import Q
 from django.urls import reverse
@@ -79,8 +80,16 @@ def check_group_total(night: Night, crisis: Situation, overview: dict) -> None:
     lists = [queries.select_cases(each).filter(queries.IS_NAMED) for each in night.crises]
     people = {case.continued_as_id or case.pk: case for cases in lists for case in cases}
     if not any(each.is_closed for each in night.crises):
-        heads = sum(case.headcount for case in people.values())
+        heads = _count_heads(list(people.values()))
         assert figures.count(total) == heads, f"The rooms look for {heads} people, and the group's total says {total}."
+
+
+def _count_heads(cases) -> int:
+    """A site has as many people as it says, or as are listed within it if they are more."""
+    within = Counter()
+    for case in cases:
+        within[case.site_id] += case.headcount
+    return sum(max(case.headcount, within[case.pk]) for case in cases if case.site_id is None)
 
 
 def list_unaccounted(night: Night) -> set[int]:

@@ -8,6 +8,7 @@ from unittest.mock import patch
 from django.test import Client
 from lxml import html
 
+from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.models import Case
 from boucle.during.crisis.group import transfers
 from boucle.during.crisis.models import Signal, Transfer
@@ -48,8 +49,16 @@ def check_no_door_is_missed(sheet: list[tuple[str, str]], evacuated: list[str]) 
 
 
 def spell_door(address: str) -> str:
-    """“3A Grand'Rue” and “3 a Grand'Rue” are one door."""
-    return re.sub(r"^(\d+) ?", r"\1 ", address.lower())
+    """“3A Grand'Rue” and “3 a Grand'Rue” are one door. A group's order adds the commune in brackets."""
+    return re.sub(r"^(\d+) ?", r"\1 ", address.lower()).partition(" (")[0]
+
+
+def check_streets_have_one_name(crisis) -> None:
+    """A team that is given a street gets all its doors and households, whichever room listed them."""
+    names = [each["street"] for each in cases_queries.list_streets(crisis)]
+    own = f" ({crisis.territory.name})"
+    twice = [name for name in names if f"{name}{own}" in names]
+    assert not twice, f"{crisis} lists {twice} under two names."
 
 
 def check_pages_match_their_uncached_version(town: Town, places: list[Territory] | None = None) -> None:

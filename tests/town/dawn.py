@@ -28,6 +28,7 @@ def order_out_the_silent(night: Night) -> None:
         assert is_sent, f"{each.name} was not sent their order."
     silent = [each.address for each in households[ACTIVE:] if order.holds(each)]
     checks.check_no_door_is_missed(staff.read_sheet(town, crisis), silent)
+    checks.check_streets_have_one_name(crisis)
 
 
 def call_for_late_team(night: Night) -> None:

@@ -40,10 +40,16 @@ def check_counted_once(night: Night) -> None:
         by_household = defaultdict(list)
         for row in queries.select_all(crisis).filter(queries.IS_NAMED):
             assert night.owners[row.pk] == night.owners[row.root_id], f"No. {row.pk} is linked to another household."
-            by_household[night.owners[row.pk]] += [row.pk] * (row.merged_into_id is None)
+            is_counted = row.merged_into_id is None and not is_within_own_site(night, row)
+            by_household[night.owners[row.pk]] += [row.pk] * is_counted
         for household, ids in by_household.items():
             unquestioned = set(ids) - night.doubtful
             assert len(unquestioned) < 2, f"{household.name} counts twice in {crisis}: no. {sorted(ids)}."
         gone = night.listed.get(crisis.pk, set()) - set(by_household)
         assert not gone, f"{[each.name for each in gone]} left the list of {crisis}."
         night.listed[crisis.pk] = set(by_household)
+
+
+def is_within_own_site(night: Night, row) -> bool:
+    """A call from a campsite is about some of its people, who are counted within it."""
+    return row.site_id is not None and night.owners[row.site_id] == night.owners[row.pk]

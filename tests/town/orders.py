@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from django.urls import reverse
+from lxml import html
 
 from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.foundation.core import clock
@@ -104,7 +105,12 @@ def end(night: Night, order: Order, count: int) -> None:
     secretary = night.get_secretary(crisis)
     form = secretary.get(reverse("crisis:end_order", args=[crisis.pk, order.zone_id]))
     fields = {"streets": Zone.objects.get(pk=order.zone_id).streets[0]} if count < len(order.streets) else {}
+    lifted_ids = html.fromstring(form.text).xpath("//input[@name='lifted'][@checked]/@value")
     _approve(night, crisis, submit(secretary, form, "Vérifier avant l’envoi", **fields))
+    for lifted in (each for each in night.orders if str(each.zone_id) in lifted_ids):
+        night.town.note(f"They leave ticked the order for {lifted.streets}, which ends with it.")
+        assert set(lifted.streets) <= set(order.streets), "It holds a street that did not have to leave."
+        lifted.streets.clear()
     del order.streets[:count]
 
 

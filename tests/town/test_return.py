@@ -59,7 +59,7 @@ def test_the_town_holds_its_checks_through_the_return_and_the_closing(front, now
                 act(night)
                 if step % 3 == 0:
                     agreement.check_figures_agree(night, night.town.rng.choice(night.crises))
-        for order in [each for each in night.orders if each.streets]:
+        for order in (each for each in night.orders if each.streets):  # a return may lift a later one
             with next(times):
                 before = agreement.list_unaccounted(night)
                 orders.end(night, order, len(order.streets))

@@ -311,9 +311,11 @@ def _remove_residents(tally: Tally, named: QuerySet[Case]) -> None:
     checked_in = dict(lines.order_by().values_list("merged_into").annotate(Sum("size")))
     for site in named.filter(pk__in=list(residents)).values_list("pk", *HEAD_COLUMNS, named=True):
         own = checked_in.get(site.pk, 0)
-        tally.people -= overlaps.find_within_site(_sum_shares([site]), _sum_shares(residents[site.pk]), own)
+        shares = _sum_shares(residents[site.pk])
+        tally.people -= overlaps.find_within_site(_sum_shares([site]), shares, own)
         gone = sum(row.evacuated for row in residents[site.pk])
-        tally.evacuated -= max(0, min(gone, site.evacuated - own, tally.evacuated))
+        among_checked_in = min(own, max(0, gone - shares[CaseStatus.ARRIVED]))
+        tally.evacuated -= max(0, min(gone, site.evacuated - own + among_checked_in, tally.evacuated))
 
 
 def _count_possible_campers(rows: QuerySet[Case]) -> int:

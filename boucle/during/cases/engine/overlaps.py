@@ -6,18 +6,24 @@ from collections.abc import Mapping
 from boucle.during.cases.engine.statuses import AT_RISK, GRAVITY, RESCUES, SAFE, UNCONFIRMED
 
 STILL_THERE = (*UNCONFIRMED, "transport", "refuses")
+SAFE_ELSEWHERE = tuple(each for each in SAFE if each != "arrived")
 
 
 def find_within_site(site: Mapping[str, int], residents: Mapping[str, int], checked_in: int) -> Counter[str]:
     """Return, by the site's own statuses, those of its people who are also listed as its residents.
 
-    Safe residents are taken to be among its safe people, which gives the lower figure. The `checked_in` people, whom
-    a shelter registered under the site itself, are others.
+    Safe residents are taken to be among its safe people, which gives the lower figure. That includes the `checked_in`
+    people, whom a shelter registered under the site itself, unless the residents are in a shelter's register too.
     """
     left = Counter(site)
     left["arrived"] -= checked_in
+    others = Counter(residents)
     found = Counter[str]()
-    for status, heads in sorted(residents.items(), key=lambda each: each[0] not in site):
+    for status in SAFE_ELSEWHERE:
+        taken = min(others[status], min(checked_in, site.get("arrived", 0)) - found["arrived"])
+        others[status] -= taken
+        found["arrived"] += taken
+    for status, heads in sorted(others.items(), key=lambda each: each[0] not in site):
         likeliest = (*SAFE, *STILL_THERE) if status in SAFE else (*STILL_THERE, *SAFE)
         for own in (status, *likeliest, *GRAVITY):
             taken = max(0, min(heads, left[own]))

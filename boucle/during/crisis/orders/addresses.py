@@ -55,7 +55,8 @@ class Doors:
     @cached_property
     def _names(self) -> dict[tuple[str, str, str], str]:
         doors = queries.select_all(self.situation).exclude(street="").order_by()
-        first = Case.objects.filter(pk__in=doors.values("street").annotate(first=Min("pk")).values("first"))
+        # By origin too, or somebody who was listed before the street's doors would hide them.
+        first = Case.objects.filter(pk__in=doors.values("street", "origin").annotate(first=Min("pk")).values("first"))
         # The base names its own streets, and other cases may hold a name that an earlier release made up.
         return {
             case.location.street_id: case.street
