@@ -4,6 +4,8 @@ import pytest
 
 from boucle.during.cases.engine.overlaps import find_within_site
 
+pytestmark = pytest.mark.essential
+
 
 @pytest.mark.parametrize(
     ("site", "residents", "checked_in", "within"),
