@@ -55,8 +55,10 @@ class Doors:
     @cached_property
     def _names(self) -> dict[tuple[str, str, str], str]:
         doors = queries.select_all(self.situation).exclude(street="").order_by()
-        # By origin too, or somebody who was listed before the street's doors would hide them.
-        first = Case.objects.filter(pk__in=doors.values("street", "origin").annotate(first=Min("pk")).values("first"))
+        # A street's first door too, since somebody may have been listed there before it.
+        first = Case.objects.filter(
+            _match_first_of_street(doors) | _match_first_of_street(doors.filter(origin="address"))
+        )
         # The base names its own streets, and other cases may hold a name that an earlier release made up.
         return {
             case.location.street_id: case.street
@@ -149,6 +151,10 @@ def _may_share_street(address: Address, zone: Zone | None) -> bool:
     if zone is None or zone.is_drawn:
         return address.is_in_base
     return any(each.street_key == address.street_key for each in zone.list_stretches())
+
+
+def _match_first_of_street(rows: QuerySet[Case]) -> Q:
+    return Q(pk__in=rows.values("street").annotate(first=Min("pk")).values("first"))
 
 
 def _is_house_of_base(case: Case) -> bool:
