@@ -31,6 +31,7 @@ from boucle.foundation.lifecycle.models import Delivery
 from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.server.backups import state as backups_state
+from boucle.foundation.server.backups import tables as backups_tables
 from boucle.foundation.server.findings import Finding
 from boucle.foundation.server.models import Failure
 from boucle.foundation.server.queries import health, mail_server, outages, servers, static_copy, stored_settings
@@ -141,7 +142,9 @@ def _list_migration_files() -> set[tuple[str, str]]:
 
 
 def is_from_later_version() -> bool:
-    return not _list_applied_migrations() <= _list_migration_files()
+    """A migration that has no file may also be one that a library has since squashed, so Django's loader decides."""
+    applied = _list_applied_migrations()
+    return not applied <= _list_migration_files() and bool(backups_tables.find_unknown_migrations(applied))
 
 
 def list_missing_migrations() -> list[str]:
