@@ -100,7 +100,7 @@ def test_a_closed_shelter_with_people_in_it_is_an_urgent_question(crew):
     check_in(crew, "Famille Morvan", 12)
     Shelter.objects.filter(occupancy=12).update(closed_at=clock.now())
     item = ask(crew, "shelter")[0]
-    assert item.is_urgent and item.status.endswith("?") and not item.wakes
+    assert item.is_urgent and "leur trouver une place" in item.status and not item.wakes
 
 
 def test_equipment_that_both_sides_sent_is_a_question_until_one_releases_it(crew):
