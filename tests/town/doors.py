@@ -192,11 +192,16 @@ def check_orders_reach_their_people(ledger: Ledger) -> None:
         expected = {each.zone_id for each in (ledger.orders if resident.is_vague else holding)}
         assert listed <= expected, f"{resident.name} is listed with an order for other people."
         assert listed or not holding, f"{resident.name} is not listed with their order."
-        for order in ledger.orders if resident.is_subscribed else ():
-            batches = [f"alert:{pk}" for pk in order.alert_ids]
-            is_sent = OutgoingSms.objects.filter(batch__in=batches, number=resident.phone).exists()
-            assert is_sent or order not in holding, f"{resident.name} was not sent their order."
-            assert not is_sent or order.zone_id in expected, f"{resident.name} was sent an order for other people."
+        if resident.is_subscribed:
+            sent = [order for order in ledger.orders if _was_sent(order, resident)]
+            # Somebody who subscribes under two orders to leave gets one message.
+            assert not holding or any(each in holding for each in sent), f"{resident.name} was not sent their order."
+            assert {each.zone_id for each in sent} <= expected, f"{resident.name} was sent an order for other people."
+
+
+def _was_sent(order: Order, resident: Resident) -> bool:
+    batches = [f"alert:{pk}" for pk in order.alert_ids]
+    return OutgoingSms.objects.filter(batch__in=batches, number=resident.phone).exists()
 
 
 def check_everybody_is_at_their_door(ledger: Ledger) -> None:
