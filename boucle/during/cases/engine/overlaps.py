@@ -12,8 +12,8 @@ SAFE_ELSEWHERE = tuple(each for each in SAFE if each != "arrived")
 def find_within_site(site: Mapping[str, int], residents: Mapping[str, int], checked_in: int) -> Counter[str]:
     """Return, by the site's own statuses, those of its people who are also listed as its residents.
 
-    Safe residents are taken to be among its safe people, which gives the lower figure. That includes the `checked_in`
-    people, whom a shelter registered under the site itself, unless the residents are in a shelter's register too.
+    Safe residents are taken to be among its safe people, which gives the lower figure. `checked_in` counts the people
+    whom a shelter registered under the site's name. A resident who checked in separately is not one of those.
     """
     left = Counter(site)
     left["arrived"] -= checked_in

@@ -18,7 +18,6 @@ from django.conf import settings
 from django.db import DatabaseError, connection
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.loader import MigrationLoader
-from django.db.migrations.recorder import MigrationRecorder
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
@@ -127,10 +126,6 @@ def _diagnose_database() -> Finding:
     return Finding("ok", _("%(name)s is responding") % name)
 
 
-def _list_applied_migrations() -> set[tuple[str, str]]:
-    return set(MigrationRecorder(connection).applied_migrations())
-
-
 def _list_migration_files() -> set[tuple[str, str]]:
     """Return each migration's app and name. Only file names are read, so startup need not import them."""
     found = set()
@@ -142,13 +137,16 @@ def _list_migration_files() -> set[tuple[str, str]]:
 
 
 def is_from_later_version() -> bool:
-    """A migration that has no file may also be one that a library has since squashed, so Django's loader decides."""
-    applied = _list_applied_migrations()
+    """Return whether the database has a migration that this version does not know.
+
+    File names are compared first, which is quick. Django's loader then rules out migrations that were squashed.
+    """
+    applied = backups_tables.get_applied_migrations()
     return not applied <= _list_migration_files() and bool(backups_tables.find_unknown_migrations(applied))
 
 
 def list_missing_migrations() -> list[str]:
-    if _list_migration_files() <= _list_applied_migrations():
+    if _list_migration_files() <= backups_tables.get_applied_migrations():
         return []
     executor = MigrationExecutor(connection)
     plan = executor.migration_plan(executor.loader.graph.leaf_nodes())
