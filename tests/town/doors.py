@@ -76,6 +76,7 @@ def subscribe(ledger: Ledger, resident: Resident) -> None:
     who = {"name": resident.name, "destination": resident.phone, "address": ledger.write_address(resident)}
     staff.enrol(ledger.town, ledger.commune, **who)
     resident.is_subscribed = True
+    resident.earlier_orders = ledger.list_orders(resident)
 
 
 def register(ledger: Ledger, resident: Resident) -> None:
@@ -194,8 +195,10 @@ def check_orders_reach_their_people(ledger: Ledger) -> None:
         assert listed or not holding, f"{resident.name} is not listed with their order."
         if resident.is_subscribed:
             sent = [order for order in ledger.orders if _was_sent(order, resident)]
+            unsent = [order for order in holding if order not in sent]
+            assert all(order in resident.earlier_orders for order in unsent), f"{resident.name} missed a new order."
             # Somebody who subscribes under two orders to leave gets one message.
-            assert not holding or any(each in holding for each in sent), f"{resident.name} was not sent their order."
+            assert not holding or unsent != holding, f"{resident.name} was not sent their order."
             assert {each.zone_id for each in sent} <= expected, f"{resident.name} was sent an order for other people."
 
 

@@ -25,6 +25,7 @@ class Resident:
     is_careful: bool = False
     gives_landmark: bool = False  # always, in place of their address
     is_subscribed: bool = False
+    earlier_orders: list[Order] = field(default_factory=list, compare=False)  # held them when they subscribed
     has_given_address: bool = False
     is_vague: bool = False  # they gave a landmark, or mistyped their street
     has_given_news: bool = False
