@@ -47,9 +47,9 @@ def visit(of):
     return client
 
 
-def call(of, what, **details):
+def call(of, what, name="Paul Blanc", **details):
     url = reverse("crisis:call", args=[crisis(of).pk])
-    return submit(visit(of), url, caller="own", what=what, name="Paul Blanc", **details)
+    return submit(visit(of), url, caller="own", what=what, name=name, **details)
 
 
 def record(of, status, *, address="", phone=""):
@@ -90,6 +90,22 @@ def test_the_commune_can_settle_a_lookalike_of_its_groups_list(hosting, access, 
     event = queries.load_event(crisis(hosting.group))
     assert (event.total.missing, event.doubts) == (missing, 0)
     assert [row.missing for row in event.communes if row.place == hosting.bron.place] in ([1], [missing])
+
+
+@pytest.mark.parametrize("access", RIGHTS[:2])
+def test_a_commune_is_told_what_a_link_shows_its_group_which_reads_of_nobody_else(hosting, access):
+    rights = visit(hosting.bron).get(reverse("site:group_access", args=[hosting.bron.place.slug]))
+    assert "informations de santé comprises" in rights.text
+    submit(visit(hosting.bron), rights, access=access.value)
+    record(hosting.group, "missing")
+    call(hosting.bron, "danger", address="2 rue des Tilleuls", text="Sous oxygène, bloqué")
+    call(hosting.bron, "danger", name="Anne Roux", address="9 rue Haute", text="Sous insuline, bloquée")
+    assert not any("oxygène" in page.text for page in open_cases(hosting.group))
+    path, page = find_answer(hosting.bron, "link")
+    submit(visit(hosting.bron), page, path)
+    [page] = open_cases(hosting.group)
+    assert "oxygène" in page.text
+    assert "insuline" not in page.text
 
 
 def test_a_namesake_does_not_show_a_commune_its_neighbours_resident(hosting):

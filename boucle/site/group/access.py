@@ -35,7 +35,8 @@ class AccessForm(forms.Form):
     access = forms.TypedChoiceField(
         label=gettext_lazy("Its staff may"),
         help_text=gettext_lazy(
-            "In every case, they read an emergency that nobody here answers, with its personal details."
+            "In every case, they read an emergency that nobody here answers, and the history of a person "
+            "whom both your rooms follow, health notes included."
         ),
         choices=_list_choices,
         coerce=int,
