@@ -26,7 +26,7 @@ EXCEPTIONS = [
         """,
         """
         cases.Case exchange.RegisterPhoneKey library.Entry lifecycle.Contact.lat lifecycle.Contact.lon
-        town.PersonPhoneKey town.Refuge
+        town.PersonPhoneKey town.Refuge town.Site.address_parts
         """,
     ),
     (
