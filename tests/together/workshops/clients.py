@@ -53,7 +53,7 @@ def send(device: Client, made: Workshop, form: str, **data: object) -> str:
 def read_pdf(client: Client, made: Workshop, name: str) -> str:
     """The text of one of a workshop's PDFs, without white space or hyphens."""
     pages = PdfReader(io.BytesIO(client.get(f"/workshops/{made.contribution.reference}/{name}").content)).pages
-    return "".join("".join(page.extract_text() for page in pages).replace("\u200b", "").replace("\xad", "").split())
+    return "".join("".join(page.extract_text() for page in pages).replace("\xad", "").split())
 
 
 def _get_text(response) -> str:

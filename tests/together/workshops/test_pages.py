@@ -13,6 +13,7 @@ from boucle.together.workshops.formats.presets import FORMATS
 from boucle.together.workshops.models import Card, Participant, Step, Workshop
 from boucle.together.workshops.steps.actions import workshop
 from tests.factories import accounts, contributions, workshops
+from tests.sweeps import readings
 from tests.together.workshops.clients import join, press
 
 pytestmark = pytest.mark.django_db
@@ -152,6 +153,15 @@ def test_each_step_of_each_format_has_its_pages(chain: str, client: Client) -> N
         paper = client.get(f"/workshops/{made.contribution.reference}/board-{step.number}.pdf")
         assert paper.content.startswith(b"%PDF")
     assert client.get(f"/workshops/{made.contribution.reference}/kit.pdf").content.startswith(b"%PDF")
+
+
+@pytest.mark.parametrize("code", ["4TXY", "ABCD"])
+def test_the_address_and_the_words_of_the_kit_can_be_copied(led: tuple[Workshop, User], client: Client, code) -> None:
+    made, _user = led
+    Workshop.objects.filter(pk=made.pk).update(code=code)
+    text = readings.read_text(client.get(f"/workshops/{made.contribution.reference}/kit.pdf"))
+    assert f"http://testserver/w/{code}/" in text
+    assert "\u200b" not in text
 
 
 def test_a_step_is_changed_and_taken_out_before_it_begins(led: tuple[Workshop, User], client: Client) -> None:

@@ -1,6 +1,5 @@
 """Printable PDFs: a step's board on A3, paper ballots, and the facilitator's kit (agenda and blank cards)."""
 
-import re
 from pathlib import Path
 from typing import Any
 
@@ -26,8 +25,6 @@ from boucle.together.workshops.results import report
 from boucle.together.workshops.results.result import Result, StepResult
 
 TEMPLATE_DIR = Path(__file__).parents[1] / "templates" / "workshops"
-LONG_WORD = re.compile(r"[^ \n]{24,}")
-BREAK_EVERY = 6  # characters of a long word
 
 
 def build_board(result: StepResult) -> Document:
@@ -93,20 +90,14 @@ def _format_title(result: StepResult) -> str:
 
 
 def _render(name: str, content: dict[str, Any], url: str) -> bytes:
-    content = {"language": get_language_code(), **_allow_breaks(content)}
+    content = {"language": get_language_code(), **_apply_spacing(content)}
     return exports.render_pdf(TEMPLATE_DIR / name, content, {"code.svg": documents_engine.render_qr_svg(url).encode()})
 
 
-def _allow_breaks(value: Any) -> Any:
-    """Insert zero-width spaces in long words such as URLs, which would otherwise run off the PDF page.
-
-    Also apply French spacing. `value` may be a string, or nested lists and dicts.
-    """
+def _apply_spacing(value: Any) -> Any:
+    """Apply French spacing to a string, or to those of nested lists and dicts."""
     if isinstance(value, dict):
-        return {key: _allow_breaks(item) for key, item in value.items()}
+        return {key: _apply_spacing(item) for key, item in value.items()}
     if isinstance(value, list):
-        return [_allow_breaks(item) for item in value]
-    if not isinstance(value, str):
-        return value
-    spaced = core_text.apply_french_spacing(value)
-    return LONG_WORD.sub(lambda word: "\u200b".join(re.findall(f".{{1,{BREAK_EVERY}}}", word[0])), spaced)
+        return [_apply_spacing(item) for item in value]
+    return core_text.apply_french_spacing(value) if isinstance(value, str) else value

@@ -2,6 +2,8 @@
 #import "base.typ": *
 #set page(paper: "a4", margin: 10mm)
 #show: base.with(language: content.language, size: 10pt)
+// A long email address is wider than a ballot.
+#show regex("[\\w.@]{32,}"): word => word.text.clusters().map(box).join()
 #let ballot = [
   #grid(columns: (1fr, 18mm), gutter: 3mm,
     [
