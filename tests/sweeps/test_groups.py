@@ -23,10 +23,12 @@ from tests import scenes
 from tests.during.crisis.people.town import PEOPLE
 from tests.factories import groups, situations
 from tests.html_forms import list_forms, submit
+from tests.sweeps import readings
 
 pytestmark = pytest.mark.django_db
 RIGHTS = [GroupAccess.FIGURES, GroupAccess.NAMES, GroupAccess.ACT]
 SECRET_PHONE = "0639980004"
+LINKING = {"crisis:party", "crisis:party_same", "crisis:call", "crisis:signal"}
 
 
 @scenes.scene
@@ -106,6 +108,29 @@ def test_a_commune_is_told_what_a_link_shows_its_group_which_reads_of_nobody_els
     [page] = open_cases(hosting.group)
     assert "oxygène" in page.text
     assert "insuline" not in page.text
+
+
+def list_link_rows(page):
+    """Return the text of each row or notice of a page that offers to link two entries."""
+    holder = "ancestor::*[self::li or contains(@class, 'notice')][1]"
+    return [
+        each.text_content()
+        for each in html.fromstring(page.text).xpath(f"//form[contains(@action, '/link/')]/{holder}")
+    ]
+
+
+@pytest.mark.parametrize("access", RIGHTS)
+@pytest.mark.parametrize("lister", ["group", "bron"])
+def test_each_button_that_would_show_the_group_a_history_says_so(hosting, access, lister):
+    territories_actions.set_group_access(commune=hosting.bron.place, access=access)
+    record(getattr(hosting, lister), "missing", address="2 rue des Tilleuls, Bron")
+    call(hosting.bron, "danger", address="2 rue des Tilleuls", text="Sous oxygène, bloqué")
+    starts = [reverse(route, args=[crisis(hosting.bron).pk]) for route in ("crisis:people", "crisis:call")]
+    pages = readings.walk_site(visit(hosting.bron), starts, LINKING)
+    rows = [(route, row) for route, page in pages if route in LINKING for row in list_link_rows(page)]
+    assert {route for route, _row in rows} == LINKING
+    is_disclosing = lister == "group" and access != GroupAccess.ACT
+    assert [each for each in rows if ("informations de santé" in each[1]) != is_disclosing] == []
 
 
 def test_a_namesake_does_not_show_a_commune_its_neighbours_resident(hosting):

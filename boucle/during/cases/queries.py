@@ -406,14 +406,14 @@ def find_sure_match(row: Case) -> Case | None:
     if not row.phones:
         return None
     users = [each for each in list_with_phone(row.situation, row.phones.splitlines()) if each != row]
-    if len(users) != 1 or users[0].pk in (row.distinct_ids or ()) or _would_disclose(row, users[0]):
+    if len(users) != 1 or users[0].pk in (row.distinct_ids or ()) or would_disclose(row, users[0]):
         return None
     if row.name and users[0].name:  # two people may share a phone and a house
         return users[0] if person_names.may_be_same(row.name, users[0].name) else None
     return users[0] if row.location.is_same_home(users[0].location) else None
 
 
-def _would_disclose(row: Case, listed: Case) -> bool:
+def would_disclose(row: Case, listed: Case) -> bool:
     """A link shows the row to the crisis that holds the other. Only its commune's staff may show it to their group."""
     if listed.situation_id == row.situation_id:
         return False

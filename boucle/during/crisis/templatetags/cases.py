@@ -146,6 +146,14 @@ def ask_lookalike_question(case: Case, other: Row) -> str:
 
 
 @register.simple_tag
+def warn_of_link(case: Case, other: Case) -> str:
+    """Say what linking two entries shows a group to which the commune does not show it otherwise."""
+    if queries.would_disclose(case, other) or queries.would_disclose(other, case):
+        return _("If you link them, the group will read their history, health notes included.")
+    return ""
+
+
+@register.simple_tag
 def label_lookalike_answers(case: Case, other: Case) -> dict[str, str]:
     """Label "the same" and "not the same". If the sizes differ, each says how many people it leaves."""
     if (case.kind == CaseKind.SITE) != (other.kind == CaseKind.SITE):

@@ -82,7 +82,7 @@ def call_question(context: template.Context) -> dict[str, Any]:
         return {}
     cases = list(select_offered(situation, is_by_link=False).filter(pk=row.similar_to_id))
     access.log_access(situation=situation, cases=cases, user=user)
-    offers = [picker.describe(case, is_by_link=False) for case in cases]
+    offers = [(case, picker.describe(case, is_by_link=False)) for case in cases]
     return {"row": row, "offers": offers, "room": context["room"], "csrf_token": context["csrf_token"]}
 
 
