@@ -102,7 +102,7 @@ class Town(Village):
         number = next(self.numbers)
         if "phone" in name:
             return f"06 39 98 0{number // 100} {number % 100:02}"
-        word = f"zq{str(number).translate(LETTERS)}o"
+        word = f"zq{str(number).translate(LETTERS)}ovakul"  # a shorter one may turn up in a page's random tokens
         return f"{word}@boucle.example" if "email" in name else word.capitalize()
 
     @contextmanager
