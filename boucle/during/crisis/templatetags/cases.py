@@ -147,7 +147,7 @@ def ask_lookalike_question(case: Case, other: Row) -> str:
 
 @register.simple_tag
 def warn_of_link(case: Case, other: Case) -> str:
-    """Say what linking two entries shows a group to which the commune does not show it otherwise."""
+    """Return a warning if linking two entries would show the group more than the commune grants it."""
     if queries.would_disclose(case, other) or queries.would_disclose(other, case):
         return _("If you link them, the group will read their history, health notes included.")
     return ""
