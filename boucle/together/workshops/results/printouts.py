@@ -79,7 +79,7 @@ def render_kit_pdf(result: Result, url: str) -> bytes:
         "code": workshop.code,
         "address": url,
         "steps": steps,
-        "words": {"join": _("Take part"), "card": _("One idea per card, readable at two metres.")},
+        "words": {"join": _("Take part:"), "card": _("One idea per card, readable at two metres.")},
     }
     return _render("kit.typ", content, url)
 

@@ -6,7 +6,7 @@
   [
     #text(size: 20pt, weight: "bold", content.title)
     #linebreak()
-    #content.words.join: #text(size: 15pt, weight: "bold", content.code) · #content.address
+    #content.words.join #text(size: 15pt, weight: "bold", content.code) · #content.address
   ],
   image("code.svg", width: 32mm),
 )
