@@ -5,6 +5,7 @@ from uuid import uuid4
 from django.urls import reverse
 from lxml import html
 
+from boucle.after.lessons.debrief import people as debrief
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts.subscribers.actions import dispatch
 from boucle.during.crisis.models import PublicAlert
@@ -66,7 +67,7 @@ def _press(ledger: Ledger, form, **fields):
     return page
 
 
-def _link(ledger: Ledger, case, other) -> None:
+def link(ledger: Ledger, case, other) -> None:
     found = _press(ledger, _url(ledger, "party_same", case.pk), query=other.name)
     _press(ledger, found, other=other.pk)
 
@@ -114,7 +115,7 @@ def link_duplicates(ledger: Ledger) -> None:
         cases = _list_cases(resident)
         for other in cases[1:]:
             ledger.town.note(f"Staff link the entries of {resident.name}.")
-            _link(ledger, cases[0], other)
+            link(ledger, cases[0], other)
 
 
 def link_fragile_relative(ledger: Ledger, resident: Resident) -> None:
@@ -123,7 +124,7 @@ def link_fragile_relative(ledger: Ledger, resident: Resident) -> None:
     for each in (resident, relative):
         register(ledger, each)
     link_duplicates(ledger)
-    _link(ledger, _list_cases(resident)[0], _list_cases(relative)[0])
+    link(ledger, _list_cases(resident)[0], _list_cases(relative)[0])
     resident.is_fragile = True
 
 
@@ -222,3 +223,13 @@ def check_everybody_is_at_their_door(ledger: Ledger) -> None:
             continue
         if resident.has_given_address and ledger.list_orders(resident):
             assert found == [door], f"{resident.name} lives at {door}, and the team reads {found}."
+
+
+def check_debrief(ledger: Ledger) -> None:
+    """It doubts that somebody unreached was concerned if, and only if, their address could not be placed."""
+    outcomes = {each.case.name: each.outcome for each in debrief.list_unreached(ledger.crisis.room)}
+    for resident in (each for each in ledger.residents if each.name in outcomes and not each.has_given_news):
+        outcome = outcomes[resident.name]
+        is_doubted = "hors de la zone" in outcome
+        assert is_doubted or not resident.gives_landmark, f"Nobody placed {resident.name}: “{outcome}”."
+        assert resident.is_vague or not is_doubted, f"{resident.name} gave their address: “{outcome}”."

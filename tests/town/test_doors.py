@@ -65,6 +65,7 @@ def play(ledger: Ledger) -> None:
             with clock.freeze(start + number * STEP):
                 step()
                 doors.check(ledger)
+        doors.check_debrief(ledger)
 
 
 @pytest.mark.parametrize("seed", tiers.sample(range(ALL_SEEDS), [0]))

@@ -14,7 +14,7 @@ from boucle.during.cases import engine, queries, tally
 from boucle.during.cases.enums import CaseInstruction, CaseKind, CaseState, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.instructions import queries as instructions_queries
-from boucle.during.crisis.instructions.engine import Instruction
+from boucle.during.crisis.instructions.engine import Instruction, Ruling
 from boucle.foundation.core import clock
 
 UNANSWERED, DISPLACED, HABITABLE = "unanswered", "displaced", "habitable"  # outcomes that are not statuses
@@ -46,13 +46,18 @@ OTHER_LABELS = {
     DISPLACED: gettext_lazy("Cannot return"),
     HABITABLE: gettext_lazy("Can return after all"),
 }
+INSTRUCTIONS_AT_HOME = {
+    Instruction.LEAVE: CaseInstruction.LEAVE.label,
+    Instruction.STAY: gettext_lazy("Must stay indoors"),
+    Instruction.UNSURE: gettext_lazy("perhaps in the zone"),
+}
 
 
 @dataclass(frozen=True)
 class Row:
     case: Any  # a `Case` from `queries.select_all`
     needs: str = ""  # see `timeline.build_rows`
-    is_kept_away: bool = False  # see `list_kept_away`
+    other_order: Instruction | None = None  # see `find_other_orders`
     may_be_in_danger: bool = False  # a guess, which staff have yet to judge
 
     @property
@@ -123,6 +128,15 @@ class Row:
         return f"({', '.join(places)})"
 
     @property
+    def other_instruction(self) -> str:
+        """What another order asks in place of the return. Those who are not known to have left may still be home."""
+        if self.other_order is None:
+            return ""
+        if self.case.instruction == CaseInstruction.RETURN:
+            return _("Must not go home yet")
+        return str(INSTRUCTIONS_AT_HOME[self.other_order])
+
+    @property
     def is_plain_door(self) -> bool:
         return self.is_address and self.case.status not in engine.GRAVITY
 
@@ -190,13 +204,17 @@ class Row:
         return {"left": left, "arrived": shares["arrived"], "missing": shares["missing"]}
 
 
-def list_kept_away(cases: Sequence[Case]) -> list[Case]:
-    """Return those whose evacuation is over, but whom another order keeps from going home."""
-    lifted = [each for each in cases if each.instruction == CaseInstruction.RETURN]
+def find_other_orders(cases: Sequence[Case]) -> dict[Case, Instruction]:
+    """Return the instruction of those whose evacuation is over, but whose home another order holds, or may."""
+    lifted = [each for each in cases if each.instruction in (CaseInstruction.RETURN, CaseInstruction.CHECK)]
     prefetch_related_objects(lifted, "situation", "territory")
     orders = {each: instructions_queries.load_orders(each) for each in {case.situation for case in lifted}}
     answers = {case: instructions_queries.decide_case(case, orders[case.situation]) for case in lifted}
-    return [case for case in lifted if any(each.instruction != Instruction.READY for each in answers[case].orders)]
+    return {case: answer.instruction for case, answer in answers.items() if _forbids_return(answer)}
+
+
+def _forbids_return(answer: Ruling) -> bool:
+    return any(each.instruction != Instruction.READY for each in answer.orders)
 
 
 def format_share(label: object, count: object) -> str:

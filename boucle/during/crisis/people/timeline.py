@@ -19,7 +19,7 @@ from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.alerts.subscribers import deliveries
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message, PublicAlert, Room, Stay
-from boucle.during.crisis.people.display import DISPLACED, HABITABLE, Row, get_label, list_kept_away
+from boucle.during.crisis.people.display import DISPLACED, HABITABLE, Row, find_other_orders, get_label
 from boucle.during.crisis.people.queries import RESIDENTS_PURPOSES
 from boucle.during.crisis.signals.senders import hash_author
 from boucle.during.mutual_aid.models import Need
@@ -86,9 +86,9 @@ def build_rows(cases: list[Case], doubted_ids: Container[int] = ()) -> list[Row]
         lines = texts[root_id or pk]
         lines.insert(0, reason or "")
         lines.extend(remarks.splitlines())
-    kept_away = set(list_kept_away(cases))
+    other_orders = find_other_orders(cases)
     needs = {pk: " · ".join(filter(None, dict.fromkeys(lines))) for pk, lines in texts.items()}
-    return [Row(case, needs[case.pk], case in kept_away, case.pk in doubted_ids) for case in cases]
+    return [Row(case, needs[case.pk], other_orders.get(case), case.pk in doubted_ids) for case in cases]
 
 
 def _iter_calls(case: Case) -> Iterator[Event]:

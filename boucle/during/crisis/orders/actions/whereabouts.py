@@ -26,7 +26,9 @@ def iter_victims(impact: Impact, found: list[Found]) -> Iterator[Found]:
         address = reader.read_address(place, case.territory) if place else case.location
         verdict = impact.judge(address) if case.name and (place or case.address) else False
         if verdict is not False and not is_listed_at_home and not _is_guest(situation, case, place):
-            draft = _build_household(situation, case, address, size or _get_size(case))
+            # A site has one file for all its families, so nobody knows how many of them this lodging has.
+            is_part = bool(place) and case.kind == CaseKind.SITE
+            draft = _build_household(situation, case, address, None if is_part else size or _get_size(case))
             draft.is_unlocated = verdict is None
             yield draft, False
 

@@ -130,7 +130,7 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
     usual, rare = display.list_outcomes(case)
     return {
         "case": case,
-        "row": display.Row(case, is_kept_away=bool(display.list_kept_away([case]))),
+        "row": display.Row(case, other_order=display.find_other_orders([case]).get(case)),
         "phones": [
             phones.format_for_display(each, ctx.room.situation.territory.country) for each in case.phones.splitlines()
         ],
