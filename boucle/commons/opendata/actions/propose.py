@@ -1,4 +1,4 @@
-"""Submit a contribution through the API, queue its receipt and count the call, in one transaction."""
+"""Submit or correct a contribution through the API. A submission, its receipt and its count are one transaction."""
 
 import uuid
 from typing import Any
@@ -11,6 +11,7 @@ from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.enums import Origin
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -29,7 +30,6 @@ def propose_via_api(
     idempotency_key: str = "",
 ) -> lifecycle_actions.ProposalResult:
     """Submit a contribution. Repeating a call with the same API key and `idempotency_key` creates nothing."""
-    is_urgent = kind == "initiative" and detector.is_plain_danger(f"{content['title']}\n{content['text']}")
 
     def complete(proposed: lifecycle_actions.ProposalResult) -> None:
         messages_actions.send_receipt(contribution=proposed.contribution, path=build_follow_path(kind, proposed.secret))
@@ -43,11 +43,30 @@ def propose_via_api(
         situation=situation,
         contact=contact,
         on_created=complete,
-        is_urgent=is_urgent,
+        is_urgent=_is_urgent(kind, content),
         origin=Origin.API,
         form_key=uuid.uuid5(IDEMPOTENCY_NAMESPACE, f"{key.pk}:{idempotency_key}") if idempotency_key else None,
     )
 
 
+def revise_via_api(
+    *, contribution: Contribution, secret: str, content: dict[str, Any], note: str, seen: int | None
+) -> Contribution:
+    return lifecycle_actions.revise(
+        contribution=contribution,
+        content=content,
+        by=rules.Principal(secret=secret),
+        note=note,
+        seen=seen,
+        is_urgent=_is_urgent(contribution.kind, content, note),
+    )
+
+
 def build_follow_path(kind: str, secret: str) -> str:
     return reverse(registry.get_kind(kind).follow_name, args=[secret])
+
+
+def _is_urgent(kind: str, content: dict[str, Any], note: str = "") -> bool:
+    if kind != "initiative":
+        return False
+    return detector.is_plain_danger("\n".join(filter(None, (content["title"], content["text"], note))))

@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 from ninja import Body, Router
 
+from boucle.commons.opendata.actions import propose
 from boucle.commons.opendata.api import inputs
 from boucle.commons.opendata.api.problems import InvalidInputError
 from boucle.foundation.core.columns import fit
@@ -51,8 +52,9 @@ def revise(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> dict[str, 
         contribution.situation,
         initial={"public_phone": queries.get_latest_content(contribution).get("public_phone", "")},
     )
-    by = rules.Principal(secret=secret)
-    revised = lifecycle_actions.revise(contribution=contribution, content=form.content(), by=by, note=note, seen=seen)
+    revised = propose.revise_via_api(
+        contribution=contribution, secret=secret, content=form.content(), note=note, seen=seen
+    )
     return _serialize_status(revised)
 
 

@@ -79,9 +79,14 @@ def revise_initiative(
     """Revise an initiative. A new photo is moderated with the revision, and the old one stays public until then."""
     changed = {**content, "photo": photo.key} if photo else content
     text = "\n".join(filter(None, (content.get("title"), content.get("text"), note)))
-    if detector.is_plain_danger(text):
-        Contribution.objects.filter(pk=contribution.pk).update(is_urgent=True)
-    revised = lifecycle_actions.revise(contribution=contribution, content=changed, by=by, note=note, seen=seen)
+    revised = lifecycle_actions.revise(
+        contribution=contribution,
+        content=changed,
+        by=by,
+        note=note,
+        seen=seen,
+        is_urgent=detector.is_plain_danger(text),
+    )
     _save_photo(revised, photo, description)
     return revised
 

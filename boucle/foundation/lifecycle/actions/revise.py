@@ -19,14 +19,19 @@ def revise(
     by: rules.Principal,
     note: str = "",
     seen: int | None = None,
+    is_urgent: bool = False,
 ) -> Contribution:
     """Change some or all of a contribution's fields.
 
     If the contribution is published, the changes go into its pending revision. If that revision then equals the public
     content, the revision is cancelled. Raise StaleError if `seen` is not the number of the last transition.
+    `is_urgent` moves the contribution to the top of the moderation queue; False leaves it as urgent as it was.
     """
     locked = record.lock(contribution, seen=seen)
     move, role = rules.check_move(locked, Verb.REVISE, by)
+    if is_urgent:
+        locked.is_urgent = True
+        locked.save(update_fields=["is_urgent"])
     proposed = {**queries.get_latest_content(locked), **content}
     changed = lifecycle_content.list_changed_fields(locked, proposed)
     if locked.state == State.PUBLISHED:
