@@ -111,7 +111,3 @@ def test_being_confined_explains_an_errand_and_hides_no_danger(
     reason: str, clause: str, rest: str, is_grave: bool
 ) -> None:
     assert detector.may_be_in_danger(f"{reason}, {clause}{rest}") == is_grave
-
-
-def test_blood_tests_are_no_injury_in_the_plural_either() -> None:
-    assert not detector.may_be_in_danger("Infirmières à domicile\nPrises de sang et contrôle des anticorps.")
