@@ -9,6 +9,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import queries, registry, rules, transitions
 from boucle.foundation.lifecycle.actions import decide, record, routing
 from boucle.foundation.lifecycle.actions.relate import create_link
@@ -81,11 +82,20 @@ def restore(
     if move.target == State.PUBLISHED:
         if locked.published_at is None:
             raise rules.NotAllowedError(_("This listing was never published: ask its author to propose it again."))
-        decide.mark_verified(locked)
+        _schedule_review(locked, role)
     else:
         routing.set_first_assignee(locked)
     record.record_transition(locked, verb=Verb.RESTORE, target=move.target, role=role, by=by, note=note)
     return locked
+
+
+def _schedule_review(locked: Contribution, role: Role) -> None:
+    """Restoring confirms the content, unless its last day has passed: its author then has to change the dates."""
+    if role == Role.AUTHOR and queries.has_ended(locked):
+        locked.review_on = clock.today()
+        locked.review_asked_at = None
+    else:
+        decide.mark_verified(locked)
 
 
 @transaction.atomic
