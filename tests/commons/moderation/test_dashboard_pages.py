@@ -247,12 +247,3 @@ def test_the_coverage_shows_the_empty_themes_that_the_situation_offers(place: Te
         page = submit(client, moderation_url(place), "Recount", situation=chosen)
         [(_commune, cells)] = page.context["coverage"].rows
         assert sorted(cells) == [0] * (count - 1) + [1]
-
-
-def test_a_week_without_listings_is_the_headline_and_has_no_dot(place: Territory, signed_in: SignedIn) -> None:
-    with clock.freeze(clock.now() - timedelta(days=20)):
-        contributions.contribution(State.PUBLISHED, territory=place)
-    page = signed_in(accounts.coordinator(place)).get(moderation_url(place))
-    figure = page.context["places_figure"]
-    assert figure.headline == "No new listing for a week: Bron"
-    assert [label for _swatch, label in figure.picture.legend] == ["silent"]

@@ -64,8 +64,9 @@ class DotChart:
     def legend(self) -> list[tuple[str, str]]:
         small = shapes.render_swatch("circle", "f-loop", cx=7, cy=7, r=self.radius(1))
         large = shapes.render_swatch("circle", "f-loop", cx=8, cy=7, r=7)
-        has_dots = any(value > 0 for lane in self.lanes for value in lane.values)
-        return [
-            *([(small, self.min_label), (large, self.max_label)] if has_dots else []),
-            (shapes.render_swatch("path", "limit", d="M0 7h16"), self.warning_label),
-        ]
+        entries = []
+        if any(value > 0 for lane in self.lanes for value in lane.values):
+            entries += [(small, self.min_label), (large, self.max_label)]
+        if any(lane.note for lane in self.lanes):
+            entries.append((shapes.render_swatch("path", "limit", d="M0 7h16"), self.warning_label))
+        return entries
