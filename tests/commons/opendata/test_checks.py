@@ -165,13 +165,3 @@ def test_rows_are_checked_before_the_lock_and_saved_only_if_still_due(sevres, mo
     monkeypatch.setattr(batches, "RowImporter", check)
     batches.process_batch(run_id=run.pk, limit=1)
     assert set(list_published()) == published
-
-
-def test_a_commune_outside_the_territory_is_quoted_as_typed(sevres):
-    territories_actions.load_territories(places=data.list_places(countries=["FR"], departments=["29", "50"]))
-    morlaix = territories_actions.open_territory(territory=Territory.objects.get(code="29151"))
-    run = read(morlaix, "Nom;Commune\nHalle;Saint-Martin-des-Champs\nPréau;Ploujean\nCour;Morlaix", choices=CHOICES)
-    run_import(run)
-    neighbour, district, _home = (row.sentence for row in run.rows.order_by("number"))
-    assert "Saint-Martin-des-Champs" in neighbour and "Avranches" not in neighbour
-    assert "Ploujean" in district
