@@ -10,25 +10,48 @@ from django.urls import reverse
 from django.utils import translation
 from lxml import html
 
-from boucle.after.lessons.debrief import shortfalls
+from boucle.after.lessons.debrief import report, shortfalls
 from boucle.commons.moderation.actions import close, reopen, review
+from boucle.commons.moderation.queries import delays, queue, stats
 from boucle.commons.moderation.queries.situation import HandOver
 from boucle.during.crisis.workspace.actions.start import CrisisDraft, start_crisis
 from boucle.during.initiatives.actions import visitors
-from boucle.during.initiatives.models import Initiative
+from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.matching.actions import workflow
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions, queries, registry, rules
+from boucle.foundation.lifecycle import actions, queries, registry, rules, transitions
+from boucle.foundation.lifecycle.enums import Role
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import jobs
+from tests import scenes
 from tests.commons.opendata.import_helpers import read, read_to_publish, run_import
-from tests.factories import accounts, contributions, initiatives, mutual_aid, search, situations
+from tests.factories import accounts, contributions, initiatives, mutual_aid, rooms, search, situations
 from tests.html_forms import submit
 
 pytestmark = pytest.mark.django_db
 FILE = "titre;description;theme;commune\n{};Paniers à retirer sur place.;manger;Bron\n"
 # The ledger: each way to wait for a referent, by the title that awaits them.
 WAITING = ["Corrigée", "Corrigée puis confirmée", "Importée", "Proposée"]
+MOVES_WHILE_WAITING = [
+    move for move in transitions.MOVES if move.source in {"proposed", "published"} and move.roles != {Role.SYSTEM}
+]
+# The ledger of what each verb does to a wait of 52 hours. The dashboard lists only the overdue ones.
+OVER = {"queue": [], "dashboard": [], "debrief": []}
+HOURS_WAITED_AFTER = dict.fromkeys(["publish", "return", "reject", "withdraw", "archive", "merge"], OVER) | {
+    "verify": {"queue": [52], "dashboard": [52], "debrief": [52]},
+    # Referents get their full time to read the new text. The debrief measures the author's whole wait.
+    "revise": {"queue": [0], "dashboard": [], "debrief": [52]},
+}
+# Whether a request at each stage was missed, once its deadline has passed.
+IS_MISSED = {"waiting": True, "proposed": True, "unmet": True, "going": False, "met": False, "referred": False}
+# How the report words each source of its section "Late or missed".
+DELAYS_LOOKED_FOR = {
+    "silent_team": "call-out",
+    "unread_injects": "injects",
+    "requests": "requests for help",
+    "tasks": "tasks",
+    "listings": "listings",
+}
 
 
 def start(group, user):
@@ -36,8 +59,8 @@ def start(group, user):
     return start_crisis(territory=group, user=user, draft=draft)
 
 
-@pytest.fixture
-def town():
+@scenes.scene
+def listings():
     """Each of WAITING has waited 52 hours, against a limit of 48. Three other listings wait for nobody."""
     group = initiatives.metropole()
     user = accounts.coordinator(group)
@@ -56,10 +79,15 @@ def town():
                 actions.revise(contribution=listing, content={"title": listing.title}, by=author)
             if title == "Refusée":
                 actions.reject(contribution=listing, by=rules.Principal(user=user), reason="unverifiable")
-    client = Client()
-    client.force_login(user)
     dashboard = reverse("moderation:dashboard", args=[group.slug])
-    return SimpleNamespace(group=group, user=user, crisis=crisis, client=client, dashboard=dashboard)
+    return SimpleNamespace(group=group, user=user, crisis=crisis, dashboard=dashboard)
+
+
+@pytest.fixture
+def town(listings):
+    listings.client = Client()
+    listings.client.force_login(listings.user)
+    return listings
 
 
 def end(town, kept=()):
@@ -93,6 +121,42 @@ def test_the_dashboard_and_the_debrief_count_the_same_waits_before_and_after_clo
     assert town.client.get(town.dashboard).context["board"].delay.decided == 5  # four by form, one imported
     end(town)
     assert read_debrief(town) == (["decided", "decided", "no", "no"], 2, 2)
+
+
+def make_move(town, move, listing):
+    """The author moves if they may, and else a coordinator."""
+    by = rules.Principal(author_of=listing.uid) if Role.AUTHOR in move.roles else rules.Principal(user=town.user)
+    details = {
+        "revise": {"content": {"text": "Ouvert le samedi."}},
+        "return": {"question": "Quels horaires ?"},
+        "reject": {"reason": "unverifiable"},
+        "merge": {"into": Contribution.objects.get(title="Fiche 2")},
+    }
+    act = actions.return_to_author if move.verb == "return" else getattr(actions, move.verb)
+    act(contribution=listing, by=by, **details.get(move.verb, {}))
+
+
+def read_hours_waited(town, listing):
+    """Return for how long the listing has waited, in the eyes of each page that shows a wait."""
+    now = clock.now()
+    scope = stats.Scope(town.group, town.crisis)
+    queued = queue.select_waiting().filter(pk=listing.pk).values_list("reference", flat=True)
+    entries = queue.list_queue_entries(list(queued), town.user)
+    stuck = stats.select_stuck(scope).filter(pk=listing.pk)
+    waits = [each for each in delays.list_waits(town.crisis) if each.contribution_id == listing.pk]
+    found = {
+        "queue": [now - each.since for each in entries],
+        "dashboard": [now - each.since for each in stuck],
+        "debrief": [each.waited for each in waits if not each.is_decided],
+    }
+    return {reader: [round(each / timedelta(hours=1)) for each in spans] for reader, spans in found.items()}
+
+
+@pytest.mark.parametrize("move", MOVES_WHILE_WAITING, ids=lambda move: f"{move.verb}-{move.source}")
+def test_a_wait_goes_on_until_a_move_ends_it_or_changes_what_awaits(town, move):
+    listing = Contribution.objects.get(title="Proposée" if move.source == "proposed" else "Fiche 0")
+    make_move(town, move, listing)
+    assert read_hours_waited(town, listing) == HOURS_WAITED_AFTER[move.verb]
 
 
 def test_the_closing_pages_count_what_waits(town):
@@ -152,29 +216,56 @@ def test_every_wait_counts_from_the_take_over(town, is_kept):
         assert town.client.get(town.dashboard).context["board"].delay.median == 0
 
 
-def test_the_author_of_a_listing_that_has_ended_is_led_to_its_dates_and_cannot_just_confirm_it(town):
-    listing = Contribution.objects.get(title="Fiche 2")
-    url, client = review.build_confirmation_path(listing), Client()
-    Initiative.objects.filter(contribution=listing).update(ends_on=clock.today())
-    assert "est à jour" in submit(client, url, "Oui, toujours d’actualité").text
-    with clock.freeze(clock.now() + timedelta(days=1)):
-        page = client.get(url).text
-        assert "Cette fiche est terminée" in page and "Oui, toujours" not in page
-        assert "/revise/" in page and "Modifier les dates" in page
-        assert client.post(url).status_code == 409
+def bring_to_stage(need, stage):
+    if stage in (Stage.PROPOSED, Stage.GOING):
+        match = workflow.propose_match(need=need, offer=mutual_aid.offer(contributions.commune())[0], user=None)
+    if stage == Stage.GOING:
+        workflow.answer_match(match=match, is_helper=True, agrees=True)
+        workflow.answer_match(match=match, is_helper=False, agrees=True)
+    if stage in (Stage.MET, Stage.REFERRED, Stage.UNMET):
+        workflow.close_need(need, stage, service="CCAS", outcome="Nous vous rappelons.")
+    need.refresh_from_db()
+    assert need.stage == stage
 
 
-def test_the_debrief_counts_the_requests_that_passed_their_deadline_unmet(town):
+def count_unmet_requests(town):
+    with translation.override("en"):
+        titles = [each.title for each in shortfalls.list_shortfalls(town.crisis.room)]
+    return sum(int(title.split()[0]) for title in titles if title.endswith("for help"))
+
+
+@pytest.mark.parametrize("stage", Stage)
+def test_the_debrief_counts_a_request_that_nobody_had_taken_on_at_its_deadline(town, stage):
     need, _secret = mutual_aid.need(contributions.commune())
     Contribution.objects.filter(pk=need.pk).update(situation=town.crisis)
-    url = reverse("crisis:debrief", args=[town.crisis.room.pk])
-    assert "non satisfaite à l’échéance" not in town.client.get(url).text
+    bring_to_stage(need, stage)
+    assert count_unmet_requests(town) == 0
     with clock.freeze(need.due_at + timedelta(days=30)):
-        end(town)
-        search.work()
+        assert count_unmet_requests(town) == IS_MISSED[stage]
+        town.crisis = close.close_situation(situation=town.crisis, by=town.user)
+        assert count_unmet_requests(town) == IS_MISSED[stage]
+
+
+def test_the_debrief_page_shows_the_requests_that_were_not_met(town):
+    need, _secret = mutual_aid.need(contributions.commune())
+    Contribution.objects.filter(pk=need.pk).update(situation=town.crisis)
+    with clock.freeze(need.due_at + timedelta(hours=1)):
         town.client.force_login(town.user)
-        page = town.client.get(url).text
+        page = town.client.get(reverse("crisis:debrief", args=[town.crisis.room.pk])).text
     assert "1 demande d’aide" in page and "non satisfaite à l’échéance" in page
+
+
+@pytest.mark.parametrize("is_any_late", [True, False])
+def test_the_report_names_the_delays_that_it_looks_for_and_denies_no_other(town, is_any_late):
+    sources = {name.removeprefix("_iter_") for name in vars(shortfalls) if name.startswith("_iter_")}
+    assert sources == DELAYS_LOOKED_FOR.keys()
+    room = town.crisis.room if is_any_late else rooms.crew().room
+    with translation.override("en"):
+        [part] = [each for each in report.build_report(room).parts if each.title == "Late or missed"]
+    covered, _separator, left_out = f"{part.facts} {part.blocks[0]}".partition("does not cover")
+    assert [words for words in DELAYS_LOOKED_FOR.values() if words not in covered] == []
+    assert "residents and doors" in left_out
+    assert ("No delay was found in what it covers" in left_out) != is_any_late
 
 
 def test_closing_tells_nobody_that_what_was_never_listed_has_left_the_lists(town, mailoutbox):

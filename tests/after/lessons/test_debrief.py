@@ -162,8 +162,3 @@ def test_a_decision_written_only_in_situation_reports_is_listed_once(activation)
         )
     rows = find_part(room, gettext("Decisions taken during the crisis")).blocks[0].rows
     assert [row[1] for row in rows if "point de situation" in row[3]] == ["Évacuer la rue Basse", "Fermer le pont"]
-
-
-def test_the_report_says_what_its_list_of_delays_covers(db):
-    missed = find_part(rooms.crew().room, gettext("Late or missed"))
-    assert "Aucun élément" not in str(missed.blocks) and "ne couvre pas" in str(missed.blocks)
