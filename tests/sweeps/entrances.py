@@ -25,6 +25,7 @@ from tests.html_forms import submit
 PHONE, QUEUE = "the phone of the member on duty", "the top of the moderation queue"
 REQUESTER = "+33639980007"
 DOOR = "3 rue Haute"
+TITLE = "Au 12"  # the detector reads it with the words, and a title that says more would outweigh a short text
 
 
 @dataclass(frozen=True)
@@ -115,12 +116,12 @@ def _write_in_circle(town, words):
 
 
 def _propose_a_listing(town, words):
-    typed = {"title": f"Au {next(initiatives.numbers)}", "theme": "manger", "email": "moi@soupe.example"}
+    typed = {"title": TITLE, "theme": "manger", "email": "moi@soupe.example"}
     return _send("initiatives:propose", [town.place.slug], text=words, consent=True, **typed)
 
 
 def _correct_a_listing(town, words):
-    return _send("initiatives:revise", [town.listing_secret], title=f"Au {next(initiatives.numbers)}", text=words)
+    return _send("initiatives:revise", [town.listing_secret], title=TITLE, text=words)
 
 
 def _write_about_listing(route):
@@ -131,12 +132,12 @@ def _write_about_listing(route):
 
 
 def _propose_by_api(town, words):
-    content = api_helpers.SOUP | {"title": "Au 12", "text": words, "territory": town.place.code}
+    content = api_helpers.SOUP | {"title": TITLE, "text": words, "territory": town.place.code}
     return api_helpers.post(Client(), town.api_key, content)
 
 
 def _correct_by_api(town, words):
-    content = api_helpers.SOUP | {"title": "Au 12", "text": words}
+    content = api_helpers.SOUP | {"title": TITLE, "text": words}
     return Client().put("/api/v1/follow", content, "application/json", headers=api_helpers.bearer(town.listing_secret))
 
 

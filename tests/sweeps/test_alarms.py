@@ -125,6 +125,7 @@ def test_each_route_that_accepts_a_call_for_help_is_an_entrance():
 
 def test_the_detector_flags_the_typo_and_no_calm_text():
     assert [text for text in (*CALM, TYPO) if detector.may_be_in_danger(text)] == [TYPO]
+    assert detector.may_be_in_danger(f"{entrances.TITLE}\n{TYPO}")
 
 
 @pytest.mark.parametrize("calm", tiers.sample(range(len(CALM)), [0]))
