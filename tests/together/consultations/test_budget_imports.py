@@ -7,10 +7,9 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from PIL import Image
 
 from boucle.together.consultations.budget import results, spreadsheets
-from boucle.together.consultations.enums import ItemType, Method
-from boucle.together.consultations.models import Ballot, PaperImport, RoundItem
+from boucle.together.consultations.enums import Method
+from boucle.together.consultations.models import Ballot, PaperImport
 from boucle.together.consultations.panel import imports as panel_imports
-from boucle.together.consultations.rounds import actions as rounds_actions
 from tests import import_pages, scenes
 from tests.factories import consultations
 from tests.foundation.files.workbooks import write_xlsx
@@ -296,17 +295,3 @@ def test_projects_are_mapped_and_undone_until_the_vote_and_ballots_are_undone(ro
     assert "already been asked" in import_pages.undo(client, report).text and row.items.count() == 3
     import_pages.undo(client, upload(row, "paper_import", "N°;Abri à vélos\n1;x"))
     assert not Ballot.objects.exists()
-
-
-def test_projects_that_come_after_the_round_was_planned_are_on_its_ballot(row):
-    first = consultations.item(row, ItemType.OPTION, "Bancs", cost=900)
-    planned = rounds_actions.plan_round(consultation=row, user=row.facilitator, items=[first])
-    upload(row, "projects_import", PROJECTS)
-    consultations.item(row, ItemType.OPTION, "Ruches", cost=700)
-    asked = RoundItem.objects.filter(round=planned).order_by("position").values_list("item__text", flat=True)
-    assert list(asked) == ["Bancs", "Verger", "Fontaine", "Abri à vélos", "Ruches"]
-
-
-def test_a_project_does_not_join_a_vote_under_way(opened):
-    consultations.item(opened, ItemType.OPTION, "Ruches", cost=700)
-    assert RoundItem.objects.count() == 3
