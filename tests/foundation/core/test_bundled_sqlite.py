@@ -2,6 +2,7 @@
 
 import _sqlite3
 import gc
+import re
 import sqlite3
 from contextlib import closing
 from pathlib import Path
@@ -14,6 +15,8 @@ pytest.importorskip("pysqlite3", reason="it has no wheel for this platform")
 from boucle.foundation.core import bundled_sqlite
 
 connect = bundled_sqlite.NAMES["connect"]
+
+DJANGO_SOURCE = "".join(path.read_text("utf-8") for path in Path(django_backend.__file__).parent.glob("*.py"))
 
 
 @pytest.fixture
@@ -109,6 +112,13 @@ def test_a_result_has_as_many_columns_as_the_limit_says_and_no_more(database):
 
 
 def test_django_calls_no_method_that_the_adapter_lacks():
-    source = "".join(path.read_text("utf-8") for path in Path(django_backend.__file__).parent.glob("*.py"))
     lacking = set(dir(_sqlite3.Connection)) - set(dir(bundled_sqlite.Connection))
-    assert {name for name in lacking if f".{name}(" in source} == set()
+    assert {name for name in lacking if f".{name}(" in DJANGO_SOURCE} == set()
+
+
+def test_django_reads_no_name_and_no_limit_that_the_adapter_lacks(database):
+    names = set(re.findall(r"\b(?:Database|sqlite3)\.(\w+)", DJANGO_SOURCE)) & set(dir(sqlite3))
+    limits = {name for name in names if name.startswith("SQLITE_LIMIT_")}
+    assert limits
+    assert all(database.getlimit(getattr(sqlite3, name)) > 0 for name in limits)
+    assert names - limits - set(bundled_sqlite.NAMES) == set()
