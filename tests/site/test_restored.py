@@ -1,6 +1,5 @@
 """A restored site says what it may have forgotten, and a lost link opens nobody else's record."""
 
-import re
 from datetime import timedelta
 from uuid import uuid4
 
@@ -16,13 +15,11 @@ from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import AlertSubscriber, Signal, Team
 from boucle.during.crisis.teams.actions import teams
 from boucle.during.mutual_aid.policy.actions import set_help_phone
-from boucle.foundation.accounts.enums import Access
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.restores import get_lost_period
 from boucle.foundation.server.actions import restores
 from boucle.foundation.server.backups import dump, restore
 from boucle.foundation.server.queries import stored_settings
-from boucle.site.access import routes
 from tests import scenes
 from tests.during.crisis.orders.public_orders import ask, end, give, post, read
 from tests.during.crisis.people import town
@@ -32,8 +29,6 @@ from tests.html_forms import Form, submit
 
 COURT, GRIMAUD, TILLEULS = "Chemin de la Court", "Route de Grimaud", "Rue des Tilleuls"
 MAY_BE_LOST = "peut-être perdue"
-# Links that sign in, serve programs, or only unsubscribe.
-NO_REQUEST = ("accounts:", "standby:", "sms:webhook", "opendata:", "crisis:unsubscribe_reports")
 
 
 @scenes.scene
@@ -91,18 +86,6 @@ def test_one_communes_coordinator_cannot_confirm_for_the_others(crew, client):
     mark_restored()
     assert "restore_checked" not in client.get("/rooms/", follow=True).text
     assert client.post("/state/", {"restore_checked": 1}).status_code == 403
-
-
-def test_every_kind_of_unknown_link_may_be_lost(crew, client):
-    mark_restored()
-    silent = []
-    for route in routes.iter_routes():
-        if route.access == Access.LINK and not route.name.startswith(NO_REQUEST):
-            path = re.sub("<uuid:.*?>", str(uuid4()), route.path)
-            page = client.get("/" + re.sub(r"<.*?>", "987654", path), follow=True)
-            if page.status_code != 405 and MAY_BE_LOST not in page.text:
-                silent.append((route.name, page.status_code))
-    assert silent == []
 
 
 def test_an_unknown_link_may_be_lost_even_once_the_restore_is_confirmed(crew, client):

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.conf import settings
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -34,7 +34,7 @@ from boucle.during.crisis.views import (
 )
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import form_pages
+from boucle.foundation.core import form_pages, restores
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
@@ -166,6 +166,8 @@ def assign_request(request: HttpRequest, slug: str, number: int) -> HttpResponse
     """Choose whose equipment or shelter answers a request that a commune made to its group."""
     group, user = get_managed_territory(request, slug)
     found = queries.select_requests(group, None).filter(pk=number).first()
+    if found is None and request.method != "POST" and restores.get_lost_period():
+        raise Http404  # its page says what the restore lost
     if found is None or found.partner is None or not queries.is_unassigned(found):
         messages.warning(request, _("This request has changed meanwhile: check its steps."))
         return redirect("crisis:neighbour_sites", slug)
