@@ -27,7 +27,7 @@ class Proxy:
     def __call__(self, environ, start):
         fault, path = self.fault, environ["PATH_INFO"]
         if self.static_copy and path.startswith("/saved/"):
-            return self._serve_file(path.removeprefix("/saved/"), start)
+            return self._serve_file(path.removeprefix("/saved"), start)
         if not fault or (fault == "lost" and environ["REQUEST_METHOD"] != "POST"):
             return self.application(environ, start)
         if fault == "busy":
