@@ -5,8 +5,18 @@ from django.utils.translation import gettext_lazy as _
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import erasure
 from boucle.after.recovery.enums import Need
+from boucle.after.recovery.queries import files
 from boucle.foundation.personal_data.enums import Basis
-from boucle.foundation.personal_data.registry import Activity, Purge, Role, Table, declare, declare_impersonal
+from boucle.foundation.personal_data.registry import (
+    AWAITS_HELP,
+    Activity,
+    Hold,
+    Purge,
+    Role,
+    Table,
+    declare,
+    declare_impersonal,
+)
 
 VICTIMS = Activity(
     name=_("Follow-up of victims"),
@@ -42,6 +52,7 @@ declare(
         address="case__address",
         related={"recovery.Note": "file", "recovery.Photo": "file"},
         erase=erasure.empty_files,
+        warning=Hold(lambda: files.NEEDS_A_HOME & files.NEEDS_LODGING, AWAITS_HELP),
         expired=erasure.match_expired,
     ),
     Purge("surveyed doors", erasure.purge_visits),

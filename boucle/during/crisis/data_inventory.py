@@ -7,6 +7,7 @@ from boucle.before.town.data_inventory import PLANS
 from boucle.during.cases.data_inventory import PEOPLE
 from boucle.during.cases.retention import UNRESOLVED_RETENTION
 from boucle.during.crisis.alerts.subscribers.actions import instruct, subscriptions
+from boucle.during.crisis.shelters.queries import HAS_UNMET_NEEDS
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.workspace.actions import erasure
 from boucle.foundation.core import clock
@@ -18,6 +19,7 @@ from boucle.foundation.lifecycle.data_inventory import (
 from boucle.foundation.personal_data.actions import suppression
 from boucle.foundation.personal_data.enums import Basis
 from boucle.foundation.personal_data.registry import (
+    AWAITS_HELP,
     Activity,
     Hold,
     Purge,
@@ -106,6 +108,7 @@ declare(
         address="address",
         erase=erasure.erase_households,
         holds=[Hold(lambda: Q(left_at=None) & ~erasure.match_expired_households(), _("Still in the shelter"))],
+        warning=Hold(lambda: HAS_UNMET_NEEDS, AWAITS_HELP),
         expired=erasure.match_expired_households,
         situation="shelter__room__situation",
     ),

@@ -10,6 +10,7 @@ from boucle.during.mutual_aid.matching.actions import erasure, periodic
 from boucle.during.mutual_aid.models import Callee, Need
 from boucle.during.mutual_aid.models.calls import REGISTER_RETENTION
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, URGENT_CALLEE
+from boucle.during.mutual_aid.queries.needs import UNRESOLVED_NEED
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import contact
@@ -20,6 +21,7 @@ from boucle.foundation.lifecycle.data_inventory import (
 from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.personal_data.enums import Basis, ImportedList
 from boucle.foundation.personal_data.registry import (
+    AWAITS_HELP,
     OWN_TERRITORY,
     Activity,
     Hold,
@@ -64,6 +66,7 @@ REGISTER = Activity(
 )
 
 URGENT_NEEDS = Need.objects.filter(urgent_since__isnull=False, stage__in=OPEN_STAGES).values("pk")
+CALM_NEEDS = Need.objects.filter(UNRESOLVED_NEED, urgent_since=None).values("pk")
 AWAITED = Callee.objects.filter(OPEN_CALLEE)
 ALARMING = AWAITED.filter(URGENT_CALLEE)
 CALL_HOLDS = (
@@ -89,6 +92,7 @@ def _build_role(kind: str, label: object, model: str) -> Role:
                 _("Recent or reported match"),
             ),
         ],
+        warning=Hold(lambda: Q(contribution__in=CALM_NEEDS), AWAITS_HELP),
         expired=lambda: Q(keep_until__lte=clock.today()),
         has_own_purge=True,
         situation="contribution__situation",

@@ -16,6 +16,7 @@ from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.personal_data.enums import Basis
 from boucle.foundation.personal_data.registry import (
     Activity,
+    Hold,
     Purge,
     Role,
     Table,
@@ -24,6 +25,7 @@ from boucle.foundation.personal_data.registry import (
 )
 
 RETENTION = timedelta(days=90)  # of what an email said; its row stays, so that it is never sent twice
+SENDER_HOLDS: list[Hold] = []  # added by the packages whose messages can be emergencies
 
 EMAILS = Activity(
     name=_("Emails and subscriptions"),
@@ -63,7 +65,7 @@ declare(
         contact="contact",
         erase=columns.delete,
     ),
-    build_contact_role("writer", _("Message about a listing"), Q(purpose=Purpose.SENDER)),
+    build_contact_role("writer", _("Message about a listing"), Q(purpose=Purpose.SENDER), holds=SENDER_HOLDS),
     Purge("old emails", _purge_emails),
 )
 declare_impersonal("outgoing", OutgoingEmail="template language dedupe error taken_by", Subscription="language")

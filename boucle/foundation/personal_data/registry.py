@@ -25,6 +25,7 @@ PUBLIC_INTEREST = _(
     "Substantial public interest (GDPR, art. 9.2.g), or the vital interests of somebody who cannot consent (9.2.c)"
 )
 EMERGENCY = _("An emergency is open")
+AWAITS_HELP = _("This person still awaits help. The erasure will end their request: deal with it first.")
 
 
 @dataclass(frozen=True)

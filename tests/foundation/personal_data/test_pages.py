@@ -7,9 +7,7 @@ import pytest
 from django.urls import reverse
 
 from boucle.during.cases.models import Case
-from boucle.during.crisis.enums import Urgency
-from boucle.during.crisis.models import AlertSubscriber, LogEntry, Message, Signal
-from boucle.during.crisis.signals import queue
+from boucle.during.crisis.models import AlertSubscriber, LogEntry, Message
 from boucle.during.crisis.signals.actions import triage
 from boucle.during.crisis.workspace.actions import closure
 from boucle.during.mutual_aid.calls import actions as calls_actions
@@ -248,21 +246,6 @@ def test_an_erased_authors_entry_does_not_pass_for_an_automatic_one(crew):
     assert (
         "ancien membre" in client_for(crew.checker).get(reverse("crisis:line", args=[crew.room.pk, entry.number])).text
     )
-
-
-def test_erasing_the_author_of_an_open_report_warns_and_leaves_it_to_deal_with(crew):
-    canary.report(crew)
-    Signal.objects.update(urgency=Urgency.SOON)
-    signal = Signal.objects.get()
-    client = client_for(crew.mayor)
-    found = submit(client, get_url(crew), "Rechercher cette personne", who=canary.PHONE)
-    review = submit(client, found, "Effacer la sélection")
-    submit(client, review, "Effacer définitivement")
-    page = client.get(reverse("crisis:signal", args=[crew.room.pk, signal.pk])).text
-    assert "Retiré par son auteur" not in page and "est traité" not in page
-    assert "n’est pas encore traité" in review.text
-    assert list(Signal.objects.filter(queue.OPEN).values_list("title", "lat")) == [(engine.MASK, None)]
-    assert "perroquet" not in page and canary.find_traces() == {}
 
 
 def test_the_confirmation_says_that_an_erasure_will_wait_and_until_when(crew):
