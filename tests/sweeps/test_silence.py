@@ -91,3 +91,5 @@ def test_the_headline_names_the_quietest_communes_and_no_legend_explains_a_mark_
     for figure in page.xpath("//figure"):
         explained = list_marks(figure.xpath("ul[@class='legend']//svg"))
         assert explained <= list_marks(figure.xpath("svg")), get_text(figure[0])
+        labels = [get_text(each) for each in figure.xpath("ul[@class='legend']/li")]
+        assert len(set(labels)) == len(labels), labels

@@ -65,8 +65,10 @@ class DotChart:
         small = shapes.render_swatch("circle", "f-loop", cx=7, cy=7, r=self.radius(1))
         large = shapes.render_swatch("circle", "f-loop", cx=8, cy=7, r=7)
         entries = []
+        if self.largest > 1:
+            entries.append((small, self.min_label))
         if any(value > 0 for lane in self.lanes for value in lane.values):
-            entries += [(small, self.min_label), (large, self.max_label)]
+            entries.append((large, self.max_label))
         if any(lane.note for lane in self.lanes):
             entries.append((shapes.render_swatch("path", "limit", d="M0 7h16"), self.warning_label))
         return entries
