@@ -101,7 +101,15 @@ class Door:
 
     @property
     def may_be_in_danger(self) -> bool:
-        return not self.emergencies and any(each.pk in self.doubted_ids for each in self.cases)
+        """A rescue already says more, but a lift does not."""
+        is_to_rescue = any(row.case.status in engine.RESCUES for row in self.emergencies)
+        return not is_to_rescue and any(each.pk in self.doubted_ids for each in self.cases)
+
+    @property
+    def has_own_warnings(self) -> bool:
+        """In a block of flats each flat has its warnings, and the door only those of people without a flat."""
+        is_doubted = self.row.case.pk in self.doubted_ids and not self.is_unlisted
+        return not self.flats or bool(self.unnamed) or is_doubted
 
     @property
     def flat_title(self) -> str:
@@ -173,7 +181,15 @@ def list_emergencies(situation: Situation, streets: list[str]) -> list[Door]:
         door.doubted_ids = doubted_ids
     reported = [door for door in doors if door.emergencies]
     reported.sort(key=lambda door: min(engine.EMERGENCIES.index(row.case.status) for row in door.emergencies))
-    return [*reported, *(door for door in doors if door.may_be_in_danger)]
+    return [*reported, *(door for door in doors if door.may_be_in_danger and not door.emergencies)]
+
+
+def list_to_visit(situation: Situation, streets: list[str]) -> list[Door]:
+    """Return the doors of `list_emergencies`, then the others of these streets that are still open."""
+    emergencies = list_emergencies(situation, streets)
+    above = {door.row.case for door in emergencies}
+    doors = list_doors(list(queries.select_doors(situation, streets)))
+    return [*emergencies, *(door for door in doors if door.is_open and door.row.case not in above)]
 
 
 def find_doubted_ids(situation_id: int) -> frozenset[int]:

@@ -93,7 +93,7 @@ def team_sheet(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseB
     lifecycle_actions.log_contact_access(
         contacts=[line.member.contact for line in roster.lines], reader=ctx.user, is_live=True
     )
-    waiting = [door for door in doors.list_doors(list(queries.select_doors(situation, team.streets))) if door.is_open]
+    waiting = doors.list_to_visit(situation, team.streets)
     doors.add_hints(situation, waiting)
     cases = [case for door in waiting for case in door.cases]
     access.log_access(situation=situation, cases=cases, user=ctx.user)
@@ -101,7 +101,7 @@ def team_sheet(request: HttpRequest, ctx: RoomContext, pk: int) -> HttpResponseB
         "team": team,
         "roster": roster,
         "link": build_shared_url(request, team.path) if team.path else "",
-        "doors": sorted(waiting, key=lambda door: not door.emergencies),
+        "doors": waiting,
         "marks": waiting[0].usual_marks if waiting else [],
         "is_evacuating": any(case.is_evacuating for case in cases),
         "shelters": list_available(ctx.room),
