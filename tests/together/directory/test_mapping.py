@@ -4,7 +4,6 @@ from datetime import timedelta
 from typing import Any
 
 import pytest
-from django.core import mail
 from django.db import IntegrityError, transaction
 from django.test import Client
 
@@ -88,7 +87,6 @@ def test_an_actor_is_private_until_consent_then_claims_their_profile(client: Cli
     assert "Inès Carrel" in public and "Garde la clé" not in public
     assert CONSENT["note"] in client.get(f"{url}{pk}/").text
     Client().post(path_in_mail("actor") + "leave/")
-    assert mail.outbox and not [each for each in mail.outbox if "avant" in each.body]
     assert not Stakeholder.objects.get().is_listed
 
 

@@ -105,6 +105,7 @@ class ContributionPages(ABC):
         """Render the receipt. It includes the private link only on the first submission of the form."""
         row = result.contribution
         context = {**context, "row": row, "exercise": row.nature not in PUBLIC_NATURES}
+        context["is_decided"] = self.is_reviewed and row.state != State.PROPOSED  # the form was sent again later
         return page_cache.mark_private(self._render_receipt_page(request, result.secret, context))
 
     def render_shared_receipt(

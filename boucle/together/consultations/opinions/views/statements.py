@@ -38,7 +38,11 @@ def submit_statement(request: HttpRequest, participant: Participant, code: str) 
 
     def render_receipt(submission: ProposalResult) -> HttpResponse:
         follow_url = reverse("consultations:follow_statement", args=[submission.secret]) if submission.secret else ""
-        receipt = {"text": submission.contribution.title, "follow_url": follow_url}
+        receipt = {
+            "text": submission.contribution.title,
+            "state": submission.contribution.state,
+            "follow_url": follow_url,
+        }
         return render(request, "consultations/participate/statement_submitted.html", context | receipt)
 
     return form_pages.form_page(
