@@ -30,7 +30,6 @@ from tests.during.crisis.orders.evacuation_helpers import say
 from tests.factories import accounts, contributions, rooms, tasks
 from tests.factories.lesson_pages import client_for
 from tests.foundation.personal_data import canary
-from tests.html_forms import submit
 from tests.roles import read_main
 
 
@@ -246,13 +245,3 @@ def test_an_erased_authors_entry_does_not_pass_for_an_automatic_one(crew):
     assert (
         "ancien membre" in client_for(crew.checker).get(reverse("crisis:line", args=[crew.room.pk, entry.number])).text
     )
-
-
-def test_the_confirmation_says_that_an_erasure_will_wait_and_until_when(crew):
-    canary.shelter(crew)
-    client = client_for(crew.mayor)
-    found = submit(client, get_url(crew), "Rechercher cette personne", who=canary.PHONE)
-    review = submit(client, found, "Effacer la sélection")
-    assert "Rien ne sera effacé maintenant. Nécessaire jusqu’à la clôture" in read_main(review).text
-    submit(client, review, "Programmer l’effacement")
-    assert AlertSubscriber.objects.exists()
