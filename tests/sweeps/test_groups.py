@@ -1,10 +1,12 @@
 """Between a group and its communes, each question has somebody who can answer it, and no instruction strays."""
 
+import re
 from uuid import uuid4
 
 import pytest
 from django.test import Client
 from django.urls import reverse
+from django.utils import translation
 from lxml import html
 
 from boucle.during.cases import queries as cases_queries
@@ -19,6 +21,8 @@ from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.enums import GroupAccess
+from boucle.site.group.access import MEANINGS
+from config.environment import ROOT
 from tests import scenes
 from tests.during.crisis.people.town import PEOPLE
 from tests.factories import groups, situations
@@ -28,6 +32,7 @@ from tests.sweeps import readings
 pytestmark = pytest.mark.django_db
 RIGHTS = [GroupAccess.FIGURES, GroupAccess.NAMES, GroupAccess.ACT]
 SECRET_PHONE = "0639980004"
+WITHOUT_NOTES = {"en": re.compile(r"without \[?health notes"), "fr": re.compile(r"sans les \w+ de santé")}
 LINKING = {"crisis:party", "crisis:party_same", "crisis:call", "crisis:signal"}
 
 
@@ -108,6 +113,29 @@ def test_a_commune_is_told_what_a_link_shows_its_group_which_reads_of_nobody_els
     [page] = open_cases(hosting.group)
     assert "oxygène" in page.text
     assert "insuline" not in page.text
+
+
+@pytest.mark.parametrize("access", MEANINGS)
+def test_each_right_reads_health_notes_only_if_its_label_and_its_docs_say_so(hosting, access):
+    territories_actions.set_group_access(commune=hosting.bron.place, access=access)
+    call(hosting.bron, "transport", address="2 rue des Tilleuls", text="Sous oxygène")
+    case = cases_queries.select_cases(crisis(hosting.bron)).get()
+    page = visit(hosting.group).get(reverse("crisis:party", args=[crisis(hosting.bron).pk, case.pk]))
+    reads_name, reads_note = "Paul Blanc" in page.text, "oxygène" in page.text
+    assert (reads_name, reads_note) == (access >= GroupAccess.NAMES, access == GroupAccess.ACT)
+    for language, words in describe_right(access):
+        assert bool(WITHOUT_NOTES[language].search(words)) == (reads_name and not reads_note), words
+
+
+def describe_right(access):
+    """Yield what the form says of a right, then its row in each guide and in the reference, with their language."""
+    for language, page in [("fr", "guides/fr/group.md"), ("en", "guides/en/group.md"), ("en", "reference/groups.md")]:
+        with translation.override(language):
+            label, meaning = str(access.label).lower(), str(MEANINGS[access])
+        lines = (ROOT / "docs" / page).read_text("utf-8").lower().splitlines()
+        [row] = [line for line in lines if line.lstrip("|* ").startswith(label) and line.startswith("|")]
+        yield language, meaning
+        yield language, row
 
 
 def list_link_rows(page):

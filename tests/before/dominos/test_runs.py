@@ -4,10 +4,12 @@ import io
 
 import pytest
 from django.db import OperationalError, connection
+from django.utils import translation
 
 from boucle.before.dominos.engine import model, reading, reading_plan, run, tally
 from boucle.before.dominos.files import downloads
 from boucle.before.dominos.inventory import queries as inventory_queries
+from boucle.before.dominos.inventory.forms import ServiceForm
 from boucle.before.dominos.models import Computed, Inventory
 from boucle.before.dominos.models.computed import Stage
 from boucle.before.dominos.runs import actions as runs_actions
@@ -221,3 +223,16 @@ def test_a_computation_ends_although_the_database_was_too_busy_to_note_its_progr
     row.refresh_from_db()
     assert refused
     assert row.stage == Stage.DONE
+
+
+@pytest.mark.parametrize(("at_the_pump", "counted"), [(0, 100), (100, 200)])
+def test_the_people_of_a_chain_are_added_up_as_their_field_says(at_the_pump: int, counted: int) -> None:
+    inventory = dominos.inventory()
+    feeder = dominos.service(inventory, "feeder", "feeder", tranche="4", people=0)
+    pump = dominos.service(inventory, "pump", "pump", people=at_the_pump)
+    dominos.need(pump, feeder)
+    dominos.need(dominos.service(inventory, "water", "reservoir", people=100), pump)
+    found = run_demo_schedule(inventory)
+    assert found.direct + found.indirect == counted * 3  # hours
+    with translation.override("en"):
+        assert "0 for a pump that only fills a reservoir" in ServiceForm.base_fields["people"].help_text
