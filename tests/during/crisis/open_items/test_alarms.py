@@ -18,6 +18,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.live import snapshots
 from boucle.foundation.open_items import actions as open_items_actions
 from boucle.foundation.open_items.models import Item, Opening
+from tests import tiers
 from tests.factories import accounts, library, news, rooms
 from tests.journeys.links_helpers import sign_in
 from tests.site import axe
@@ -25,6 +26,15 @@ from tests.site import axe
 pytestmark = pytest.mark.django_db
 URL = "/open-items/alarms/"
 COUNT_BEEPS = "OscillatorNode.prototype.stop = () => { sessionStorage.beeps++; }"
+PHONE_WIDTHS = (320, 375, 640)
+MEASURE_BAR = """() => {
+  const bar = document.querySelector('#alarms'), top = () => document.querySelector('main').getBoundingClientRect().top;
+  const shown = top(), covers = bar.getBoundingClientRect().bottom > shown;
+  bar.hidden = true;
+  const moved = Math.round(shown - top());
+  bar.hidden = false;
+  return {moved, covers};
+}"""
 
 
 @pytest.fixture(autouse=True)
@@ -190,3 +200,24 @@ def test_a_page_that_never_reloads_shows_it_rings_once_and_leads_to_it(page, liv
     page.wait_for_function("() => !document.querySelector('#alarm-sound').hidden")
     expect(bar).to_be_hidden()
     assert page.evaluate("sessionStorage.beeps") == "3" and read_bar(crew.phone) == ""
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("case", tiers.sample([(False, 2), (False, None), (True, None)], [(False, 2)]))
+def test_on_a_phone_the_bar_moves_no_page_of_the_menu_and_covers_nothing(page, live_server, case):
+    is_exercise, pages = case
+    crew = rooms.crew(is_exercise=is_exercise)
+    for number in range(alarms.MAX_ROWS + 1):
+        report_danger(crew, f"{number + 1} avenue du Maréchal-de-Lattre-de-Tassigny")
+    sign_in(page, live_server, crew.mayor)
+    page.goto(reverse("crisis:board", args=[crew.room.pk]))
+    urls = page.locator(".sidebar nav:not(.sidebar__footer) a").evaluate_all(
+        "links => links.map(each => each.pathname)"
+    )
+    assert len(urls) > 5
+    for url in urls[:pages]:
+        page.goto(url)
+        expect(page.locator("#alarms li").first).to_be_visible()
+        for width in PHONE_WIDTHS:
+            page.set_viewport_size({"width": width, "height": 700})
+            assert page.evaluate(MEASURE_BAR) == {"moved": 0, "covers": False}, (url, width)
