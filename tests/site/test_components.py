@@ -5,13 +5,16 @@ from pathlib import Path
 
 import pytest
 from django import forms
+from django.contrib.messages import DEFAULT_TAGS
 from django.contrib.messages.storage.cookie import CookieStorage
 from django.core.exceptions import ValidationError
 from django.template import Context, Template, engines
+from django.urls import get_resolver
 
 from boucle.before.town.risks import advice
 from boucle.foundation.core import icons
 from boucle.foundation.core.form_pages import form_page
+from boucle.site.templatetags import components
 from tests.factories import accounts
 from tests.roles import read_main, read_page
 
@@ -101,3 +104,18 @@ def test_a_table_leaves_out_a_column_named_none_and_shows_its_note():
     source = '{% table "Nom" None "Rue" note="Deux par jour" %}<tr><td>Léa</td><td>Haute</td></tr>{% endtable %}'
     table = Template(source).render(Context())
     assert table.count("<th ") == 2 and '<td data-label="Rue">Haute' in table and "<caption>Deux par jour" in table
+
+
+def test_only_a_message_of_success_looks_like_one():
+    tones = {level: components.message_tone(level) for level in DEFAULT_TAGS.values() if level != "debug"}
+    assert tones == {"info": "info", "success": "success", "warning": "warning", "error": "danger"}
+
+
+def test_no_label_says_optional_since_the_shared_field_does():
+    get_resolver().url_patterns  # noqa: B018  # it imports every view, and so every form
+    classes = [forms.BaseForm]
+    for each in classes:
+        classes += each.__subclasses__()
+    labels = {str(field.label) for each in classes for field in getattr(each, "base_fields", {}).values()}
+    assert len(labels) > 500
+    assert [label for label in labels if re.search(r"\((facultatif|optional)\)", label)] == []

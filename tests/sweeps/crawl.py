@@ -26,7 +26,7 @@ from boucle.foundation.live import queries as live_queries
 from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.territories.queries import revision_cache
 from tests import html_forms
-from tests.sweeps import exchanges, exposure, filling, inboxes, routes
+from tests.sweeps import cuts, exchanges, exposure, filling, inboxes, prose, routes
 
 PAGES_PER_ROUTE = 5 if os.environ.get("ALL") else 1  # in each walk
 VARIANTS_PER_PAGE = 5  # links to one route with other parameters, such as a list's filters
@@ -89,6 +89,8 @@ class Crawl:
     done: set = field(default_factory=set)  # the kinds of button that had an effect
     endings: list[tuple] = field(default_factory=list)  # a press, what it took back, and what a restore gives again
     false_alarms: list[str] = field(default_factory=list)  # the log entries that calm words made look urgent
+    long_lists: list[cuts.Cut] = field(default_factory=list)
+    long_pages: dict = field(default_factory=dict)  # by route: its most words, and where
     to_try: dict = field(default_factory=dict)  # by client: a button of each route
 
     def run(self, walks):
@@ -96,12 +98,16 @@ class Crawl:
         with _offline():
             readers = {}  # who first opened each page
             offers = []
-            for walk in walks:
-                client, first = exchanges.open_client(walk.user, walk.cookies), len(self.gets)
-                if walk.tries_buttons:
-                    self.to_try[client] = {}
-                offers += self._walk(client, walk)
-                readers = {request.url: client for request in self.gets[first:] if request.status == 200} | readers
+            with cuts.surveying() as survey:
+                for walk in walks:
+                    client, first = exchanges.open_client(walk.user, walk.cookies), len(self.gets)
+                    if walk.tries_buttons:
+                        self.to_try[client] = {}
+                    offers += self._walk(client, walk)
+                    readers = {each.url: client for each in self.gets[first:] if each.status == 200} | readers
+            _forget()
+            with clock.freeze(clock.now()):
+                self.long_lists = survey.run(_undone)
             self._press_all(offers, depth=0)
             self._try_own_buttons()
             self._open_unlinked(readers)
@@ -166,7 +172,14 @@ class Crawl:
             exchange = exchanges.get(client, url)
             client.cookies.pop(settings.LANGUAGE_COOKIE_NAME, None)
             self.gets.append(Request(routes.find_route(url)[0], url, exchange.status, exchange.tables, page))
+            self._measure(self.gets[-1].route, exchange)
             yield exchange
+
+    def _measure(self, route, exchange):
+        if exchange.page is None or exchange.status != 200:
+            return
+        if count := prose.count_excess_words(exchange):
+            self.long_pages[route] = max(self.long_pages.get(route, ()), (count, exchange.url))
 
     def _list_offers(self, client, exchange):
         """Return one button of each kind that still has to be tried."""
@@ -254,6 +267,10 @@ def _undone(client):
         transaction.set_rollback(True)
     client.cookies.clear()
     client.cookies.update(cookies)
+    _forget()
+
+
+def _forget():
     cache.clear()
     revision_cache.entries.clear()
     fragments.get_slot.cache_clear()

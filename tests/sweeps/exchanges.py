@@ -1,15 +1,19 @@
 """One request, and what it did: the tables that it changed, and the errors that it raised on forms or flashed."""
 
+import io
 import re
 import time
 import traceback
+import zipfile
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import cached_property
+from html import unescape
 from typing import Any
 from unittest import mock
 from urllib.parse import urlencode, urljoin
 
+import pypdf
 from allauth.account.internal.flows.login import record_authentication
 from django.contrib import messages
 from django.core.exceptions import NON_FIELD_ERRORS
@@ -121,6 +125,16 @@ def post(client, form, button, typed):
             encoded = urlencode({name: list(map(str, values)) for name, values in data.items()}, doseq=True)
             exchange.response = client.post(exchange.url, encoded, content_type="application/x-www-form-urlencoded")
     return exchange
+
+
+def read_text(response):
+    content = b"".join(response.streaming_content) if response.streaming else response.content
+    if content.startswith(b"%PDF"):
+        return " ".join(page.extract_text() for page in pypdf.PdfReader(io.BytesIO(content)).pages)
+    if content.startswith(b"PK"):
+        with zipfile.ZipFile(io.BytesIO(content)) as archive:
+            content = b" ".join(archive.read(name) for name in archive.namelist() if name.endswith(".xml"))
+    return unescape(content.decode(errors="replace"))
 
 
 @contextmanager

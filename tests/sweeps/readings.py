@@ -1,16 +1,12 @@
 """Read every page and document that somebody can reach, as text."""
 
-import io
-import zipfile
 from collections import Counter, defaultdict, deque
-from html import unescape
 
-import pypdf
 from django.conf import settings
 
 from tests.sweeps import routes
 from tests.sweeps.crawl import list_links
-from tests.sweeps.exchanges import Exchange
+from tests.sweeps.exchanges import Exchange, read_text
 
 PAGES_PER_ROUTE = 30  # a plan has fewer sections
 
@@ -38,16 +34,6 @@ def walk_site(client, urls, namespaces=None, pages_per_route=PAGES_PER_ROUTE):
                 opened[route] += 1
                 seen.add(link)
                 waiting.append(link)
-
-
-def read_text(response):
-    content = b"".join(response.streaming_content) if response.streaming else response.content
-    if content.startswith(b"%PDF"):
-        return " ".join(page.extract_text() for page in pypdf.PdfReader(io.BytesIO(content)).pages)
-    if content.startswith(b"PK"):
-        with zipfile.ZipFile(io.BytesIO(content)) as archive:
-            content = b" ".join(archive.read(name) for name in archive.namelist() if name.endswith(".xml"))
-    return unescape(content.decode(errors="replace"))
 
 
 def squeeze(text):

@@ -52,6 +52,13 @@ EXCEPTIONS = [
 MAY_BE_REFUSED = {
     "a map's script asks for it, and does without": "crisis:street_lines",
 }
+# These may show more than `prose.MAX_WORDS` before anything is unfolded.
+MAY_BE_LONG = {
+    "it is a document, to read through or to print": """
+        crisis:handover crisis:log crisis:unaccounted plans:offline_copy plans:offline_lasting site:guide
+        site:processing_record
+    """,
+}
 # No page of the scene answers a GET on these.
 UNOPENED = {
     "it needs an identity provider": """
@@ -88,6 +95,11 @@ def test_every_route_is_looked_at(crawl):
 def test_no_link_of_a_page_is_dead(crawl):
     dead = [request for request in crawl.gets if request.page and request.status in (403, 404, 405, 500)]
     assert [str(request) for request in dead if request.route not in routes.list_named(MAY_BE_REFUSED)] == []
+
+
+def test_no_page_is_too_long_to_work_from(crawl):
+    too_long = crawl.long_pages.keys() - routes.list_named(MAY_BE_LONG)
+    assert {route: crawl.long_pages[route] for route in too_long} == {}
 
 
 def list_changed(request):

@@ -13,8 +13,6 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
 
-MAX_ROOMS = 100
-
 
 def select_room_scopes(user: accounts_queries.AnyUser) -> QuerySet[Scope]:
     """A crisis room is for the members who see every theme."""
@@ -31,7 +29,7 @@ def list_situations(scope_territories: list[Territory]) -> list[Situation]:
     can_enter = territories_queries.match_granting(ids, GroupAccess.NAMES)
     inside = Situation.objects.filter(territories_queries.match_granting(ids, GroupAccess.FIGURES))
     inside = inside.annotate(can_enter=can_enter)
-    return list(inside.select_related("territory").order_by(F("closed_at").desc(nulls_first=True), "-pk")[:MAX_ROOMS])
+    return list(inside.select_related("territory").order_by(F("closed_at").desc(nulls_first=True), "-pk"))
 
 
 def find_seat(room: Room, user: accounts_queries.AnyUser) -> Seat | None:

@@ -8,6 +8,7 @@ from typing import Any, overload
 
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
+from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.middleware.gzip import GZipMiddleware
 from django.shortcuts import render
@@ -34,6 +35,8 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
+
+ROOMS_PER_PAGE = 50
 
 
 @dataclass(frozen=True)
@@ -186,11 +189,12 @@ def room_list(request: HttpRequest) -> HttpResponseBase:
     layout.set_page_context(request, territories[0], None)
     situations = queries.list_situations(territories)
     running = [each for each in situations if not each.is_closed]
+    closed = [each for each in situations if each.is_closed]
     watched = dict.fromkeys([*territories, *(each.territory for each in running if vars(each)["can_enter"])])
     context = {
         "places": list(watched),
         "running": sorted(running, key=lambda each: layout.is_exercise_or_test(each.nature)),
-        "closed": [each for each in situations if each.is_closed],
+        "closed": Paginator(closed, ROOMS_PER_PAGE).get_page(request.GET.get("page")),
         "enclosing": [each for each in situations_queries.list_overlapping(territories[0]) if each not in running],
         "around": territories_queries.list_ancestor_ids(territories[0].pk),
         "coordinated": set(accounts_queries.list_coordinated_territories(request.user).values_list("pk", flat=True)),

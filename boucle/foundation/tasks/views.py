@@ -6,6 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from django.contrib import messages
+from django.core.paginator import Paginator
 from django.db import transaction
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
@@ -31,7 +32,8 @@ from boucle.foundation.tasks.forms import AssignForm, CommandForm, EvidenceForm,
 from boucle.foundation.tasks.models import Task
 
 RECENT_PERIOD = timedelta(days=14)
-MAX_LISTED_TASKS = 200
+PAGE_SIZE = 100
+ENDED_PAGE_SIZE = 20
 FORM_CONTEXT_KEYS: dict[type, str] = {EvidenceForm: "evidence", ReasonForm: "reason", AssignForm: "give"}
 TaskAction = Callable[[Task, User, dict[str, Any]], object]
 
@@ -49,10 +51,11 @@ TASK_ACTIONS: dict[str, TaskAction] = {
 def task_list(request: MemberRequest) -> HttpResponse:
     """List the user's tasks, and the unclaimed role tasks of their territories."""
     user = request.user
+    ended = queries.list_ended_by(user, clock.now() - RECENT_PERIOD)
     context = {
-        "own": list(queries.list_user_tasks(user)[:MAX_LISTED_TASKS]),
-        "waiting": list(queries.list_unclaimed_tasks(user)[:MAX_LISTED_TASKS]),
-        "ended": list(queries.list_ended_by(user, clock.now() - RECENT_PERIOD)[:20]),
+        "own": Paginator(queries.list_user_tasks(user), PAGE_SIZE).get_page(request.GET.get("page")),
+        "waiting": Paginator(queries.list_unclaimed_tasks(user), PAGE_SIZE).get_page(request.GET.get("waiting")),
+        "ended": Paginator(ended, ENDED_PAGE_SIZE).get_page(request.GET.get("ended")),
         "now": clock.now(),
     }
     return render(request, "tasks/mine.html", context)
@@ -131,7 +134,7 @@ def contact_task_list(request: HttpRequest, token: str) -> HttpResponseBase:
         return answer_task(request, queries.list_contact_tasks(contact), contact)
     if team_path := queries.find_team_path(contact):
         return redirect(team_path)
-    tasks = list(queries.list_contact_tasks(contact)[:MAX_LISTED_TASKS])
+    tasks = list(queries.list_contact_tasks(contact))
     if tasks:
         # Prefer a real task's situation for the layout. An exercise's layout has a banner saying that nothing is real.
         real = (

@@ -192,13 +192,14 @@ def tab(label: Text, target: str, *args: Any, current: Any = False, count: int =
 
 @register.simple_tag
 def pager(*, previous: str = "", following: str = "", summary: Text = "", label: Text = "") -> SafeString:
-    """Render the links to the URLs of the previous and next pages, if there is one."""
+    """Render the links to the previous and next pages, if there is one. On paper, a warning replaces them."""
     if not previous and not following:
         return NOTHING
     return format_html(
-        '<nav class="pager" aria-label="{}"><span>{}</span>{}{}</nav>',
+        '<nav class="pager" aria-label="{}"><span>{}</span><strong class="print-only">{}</strong>{}{}</nav>',
         label or _("Pages"),
         summary,
+        _("This list is incomplete: the rest is on other pages."),
         button_link(_("Previous"), previous, rel="prev") if previous else "",
         button_link(_("Next"), following, rel="next") if following else "",
     )

@@ -26,7 +26,6 @@ from boucle.together.consultations.models import Coder, Consultation, Survey
 from boucle.together.consultations.results.dataset import DATASET
 from boucle.together.consultations.surveys.queries import list_surveys
 
-MAX_LISTED = 200  # projects of each kind
 PAGES = ("facilitator_patterns", "budget_patterns", "survey_patterns")
 TOOL = Tool(
     "participation",
@@ -42,9 +41,9 @@ TOOL = Tool(
 
 
 def _iter_projects(place: Territory) -> Iterator[Project]:
-    yield from map(_describe_consultation, queries.list_public(place)[:MAX_LISTED])
-    yield from map(_describe_consultation, queries.list_drafts(place)[:MAX_LISTED])
-    for survey in list_surveys(place)[:MAX_LISTED]:
+    yield from map(_describe_consultation, queries.list_public(place))
+    yield from map(_describe_consultation, queries.list_drafts(place))
+    for survey in list_surveys(place):
         url = reverse("consultations:interviews", args=[survey.pk])
         is_over = bool(survey.published_at)
         status = gettext("Synthesis published") if is_over else ""

@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.commons.plugins.registry import Holding, Method, Plugin, Project, select_in
 from boucle.foundation.territories.models import Territory
-from boucle.together.consultations.plugin import MAX_LISTED, TOOL
+from boucle.together.consultations.plugin import TOOL
 from boucle.together.workshops.enums import Stage
 from boucle.together.workshops.models import Lab, Workshop
 from boucle.together.workshops.people.actions import find_workshop_by_code
@@ -18,7 +18,7 @@ NEW = "workshops:new"
 
 
 def _iter_projects(place: Territory) -> Iterator[Project]:
-    for workshop in Workshop.objects.select_related("contribution").filter(contribution__territory=place)[:MAX_LISTED]:
+    for workshop in Workshop.objects.select_related("contribution").filter(contribution__territory=place):
         yield Project(
             workshop.contribution.title,
             reverse("workshops:lead", args=[workshop.contribution.reference]),

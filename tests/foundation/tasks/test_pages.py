@@ -59,6 +59,7 @@ def test_my_page_shows_mine_and_those_that_wait_for_my_role(place: Territory) ->
     tasks_factories.task(contributions.commune("Oullins"), title="Ailleurs")
     html = client_for(user).get(reverse("tasks:mine")).content.decode()
     assert [title in html for title in (mine.title, waiting.title, "Ailleurs", "late by")] == [True, True, False, True]
+    assert "Yours first, then those that nobody has taken yet." in html
 
 
 def test_a_stranger_has_an_empty_page_and_a_visitor_signs_in() -> None:
@@ -177,7 +178,7 @@ def test_pages_take_a_fixed_number_of_queries(place: Territory, django_assert_nu
         tasks_factories.task(place)
     client = client_for(user)
     client.get(reverse("tasks:mine"))
-    with django_assert_num_queries(9):
+    with django_assert_num_queries(11):
         client.get(reverse("tasks:mine"))
 
 

@@ -57,9 +57,6 @@ class ReferencesForm(TextFileForm):
         return data
 
 
-MAX_EXPORTED_REFERENCES = 1000
-
-
 @require_safe
 def download_citation(request: HttpRequest, reference: str, name: str) -> HttpResponseBase:
     """Download an article's citation. For a session, the file also has the references cited in that session."""
@@ -72,10 +69,10 @@ def download_citation(request: HttpRequest, reference: str, name: str) -> HttpRe
 
 @require_safe
 def download_citations(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
-    """Download the citations of a filtered article list, up to a thousand."""
+    """Download the citations of a filtered article list."""
     place = layout.enter_group(request, slug)
     search_filter, _errors = parser.parse_filter(request.GET, place, "sheet")
-    ids = [row.id for row in pagination.iter_all_rows(search_filter)][:MAX_EXPORTED_REFERENCES]
+    ids = [row.id for row in pagination.iter_all_rows(search_filter)]
     by_id = {article.pk: article for article in queries.select_public_articles().filter(pk__in=ids)}
     return page_cache.mark_public(
         _build_references_response([by_id[each] for each in ids if each in by_id], name, place.slug), place

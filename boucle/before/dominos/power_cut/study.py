@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from boucle.before.dominos.enums import Kind
 from boucle.before.dominos.power_cut import chart, draft, queries
@@ -23,7 +24,8 @@ def find_study(town: Territory) -> PowerCutStudy | None:
     if (test := queries.find_current(town)) is None:
         return None
     result = queries.compute_result(test)
-    actions = list(_iter_actions(town, result))[:MAX_ACTIONS]
+    needed = list(_iter_actions(town, result))
+    actions = needed[:MAX_ACTIONS]
     legend = _("Dark: running. Pale: stopped. * The time rests on an assumed figure.")
     blocks: list[Block] = [
         Drawing(chart.draw(result), " ".join(f"{each.site.name}: {each.when}." for each in result.lost), False),
@@ -31,6 +33,13 @@ def find_study(town: Territory) -> PowerCutStudy | None:
     ]
     if rows := [(each.title, each.role, formatting.format_duration(each.minutes)) for each in actions]:
         blocks.append(Table(_("From the power cut test"), (_("Task"), _("Role"), _("When")), rows, is_ticked=True))
+    if others := len(needed) - len(actions):
+        note = ngettext(
+            "%(count)d other loss calls for a task: see the power cut test.",
+            "%(count)d other losses call for a task: see the power cut test.",
+            others,
+        )
+        blocks.append(Paragraph(note % {"count": others}, "note"))
     is_outdated = queries.get_section_state(test) == "outdated"
     texts = {test.section_id: queries.format_staff_text(test)} if test.section_id and is_outdated else {}
     return PowerCutStudy(blocks, actions, texts)

@@ -26,7 +26,6 @@ from boucle.foundation.territories.models import Territory
 
 BODIES = {Content.DIRECTORY: "directory", Content.MEANS: "means", Content.CARDS: "cards", Content.MESSAGES: "messages"}
 VERIFICATION_WINDOW = timedelta(days=31)  # calling a whole directory takes days, not months
-MAX_HISTORY_ITEMS = 300
 EXTRA_LABELS = {
     "is_open": _("shown to the public"),
     "contact": _("contact"),
@@ -340,10 +339,12 @@ class HistoryItem:
     values: list[ChangedValue]
 
 
-def list_history(section: Section) -> list[HistoryItem]:
-    """Return at most 300 history items, in a constant number of queries."""
-    entry_changes = EntryChange.objects.filter(section=section).select_related("by")
-    return [HistoryItem(change, list(_list_changed_values(change))) for change in entry_changes[:MAX_HISTORY_ITEMS]]
+def select_changes(section: Section) -> QuerySet[EntryChange]:
+    return EntryChange.objects.filter(section=section).select_related("by")
+
+
+def list_history(changes: Iterable[EntryChange]) -> list[HistoryItem]:
+    return [HistoryItem(change, list(_list_changed_values(change))) for change in changes]
 
 
 def _list_changed_values(change: EntryChange) -> Iterator[ChangedValue]:

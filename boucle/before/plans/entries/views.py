@@ -7,6 +7,7 @@ from typing import Any
 
 import orjson
 from django.contrib import messages
+from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -33,6 +34,7 @@ from boucle.foundation.core import clock, csv_writer, downloads, form_pages, pag
 from boucle.foundation.core.shortcuts import or_404
 
 GEOJSON_CONTENT_TYPE = "application/geo+json"
+CHANGES_PER_PAGE = 100
 
 # Export columns are documented in docs/reference/plan-files.md: never rename them.
 STAKE_COLUMNS = ("variety", "name", "address", "people", "need", "source")
@@ -75,7 +77,8 @@ def entry_history(request: MemberRequest, reference: str) -> HttpResponseBase:
     section = get_section_or_404(reference)
     rules.check_staff(section.plan, request.user)
     _set_section_context(request, section)
-    return render_entries_page(request, section, "history", {"lines": queries.list_history(section)})
+    page = Paginator(queries.select_changes(section), CHANGES_PER_PAGE).get_page(request.GET.get("page"))
+    return render_entries_page(request, section, "history", {"page": page, "lines": queries.list_history(page)})
 
 
 def get_plan_or_404(slug: str) -> Plan:

@@ -10,7 +10,6 @@ from boucle.foundation.core.languages import get_country
 from boucle.foundation.documents.blocks import Block, Part, Table
 
 WARNED_FIRST = (StakeType.CARE, StakeType.HOSPITAL, StakeType.SCHOOL, StakeType.CAMP, StakeType.FARM, StakeType.NETWORK)
-MAX_SITES = 60
 
 
 def build_part(sheets: Sheets) -> Part:
@@ -27,7 +26,7 @@ def build_part(sheets: Sheets) -> Part:
         ),
     ]
     sites = [each for each in sheets.census.places if isinstance(each, Site) and each.variety in WARNED_FIRST]
-    if rows := [(each.name, each.address, each.need) for each in sites[:MAX_SITES]]:
+    if rows := [(each.name, each.address, each.need) for each in sites]:
         blocks.append(Table(_("Sites to warn"), (_("Site"), _("Address"), _("Priority needs")), rows, is_ticked=True))
     blocks += iter_vulnerable_homes(sheets)
     return Part(_("The day before an announced load shedding"), blocks=blocks, begins_page=True)

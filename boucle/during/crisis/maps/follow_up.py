@@ -20,7 +20,6 @@ from boucle.foundation.territories.enums import Level
 
 TASK_DELAY = timedelta(hours=1)
 MIN_TASK_DELAY = timedelta(minutes=15)
-MAX_SERVICE_TASKS = 20
 ALERT_STEPS = {
     ZoneKind.ROAD: ["avoid"],
     ZoneKind.FLOOD: ["upstairs", "car"],
@@ -44,7 +43,7 @@ def list_task_drafts(impact: Impact, role: str) -> list[TaskDraft]:
     """Return the tasks suggested for a zone.
 
     One task secures the zone, and one checks each sensitive site in it. One more is added for each vital service that
-    is expected to fail, up to `MAX_SERVICE_TASKS`.
+    is expected to fail.
     """
     zone = impact.zone
     now = clock.now()
@@ -73,7 +72,7 @@ def list_task_drafts(impact: Impact, role: str) -> list[TaskDraft]:
             point = (site.lat, site.lon)
         drafts.append(build(f"site {site.pk}", _("Warn and check: %(name)s") % {"name": name}, place, point))
     vital = [each for each in impact.cascade.failures if each.service.is_vital and each.service.pk != zone.service_id]
-    for failure in vital[:MAX_SERVICE_TASKS]:
+    for failure in vital:
         service = failure.service
         title = _("Keep running or replace: %(name)s") % {"name": get_loggable_name(service)}
         point = None if service.must_be_private else (service.lat, service.lon)

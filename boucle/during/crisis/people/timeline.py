@@ -28,7 +28,7 @@ from boucle.foundation.sms.enums import Status
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.voice.models import Call
 
-MAX_EVENTS = 50
+MAX_EVENTS = 200
 MAX_ATTEMPTS = 20  # for each channel
 MAX_NOTES = 3
 ELSEWHERE = (StatusSource.SIGNAL, StatusSource.SMS)  # a task already quotes its signal's messages
@@ -49,7 +49,7 @@ def list_events(case: Case) -> list[Event]:
     updates = queries.select_history(case).exclude(is_notified=False)
     if case.zone and case.is_lifted:  # the orders are events of their own, and say nothing of the people
         updates = updates.exclude(status=CaseStatus.TO_WARN, source=StatusSource.ORDER, seen_at=None)
-    events = [_describe_update(each) for each in updates[:MAX_EVENTS]]
+    events = [_describe_update(each) for each in updates[: MAX_EVENTS + 1]]
     events += _iter_channels(case)
     events += _iter_parts(case)
     where = _("perhaps in the zone") if case.is_unlocated else case.street
@@ -57,7 +57,10 @@ def list_events(case: Case) -> list[Event]:
         events.append(Event(case.zone.created_at, _("Order to evacuate"), where))
     if case.zone and case.zone.ended_at and case.is_lifted:
         events.append(Event(case.zone.ended_at, _("Order to return"), where))
-    return sorted(dict.fromkeys(events), key=lambda event: event.at, reverse=True)[:MAX_EVENTS]
+    events = sorted(dict.fromkeys(events), key=lambda event: event.at, reverse=True)
+    if len(events) > MAX_EVENTS:
+        return [*events[:MAX_EVENTS], Event(events[MAX_EVENTS].at, _("Older events are not shown"), "")]
+    return events
 
 
 def list_events_and_attempts(case: Case) -> list[Event]:
@@ -151,7 +154,7 @@ def _iter_channels(case: Case) -> Iterator[Event]:
     own = Message.objects.filter(is_about)
     from_teams = Q(signal__in=own.values("signal"), external_id__startswith="task:")
     messages = Message.objects.filter(Q(pk__in=own.exclude(origin=Origin.LOG)) | from_teams | _match_texted(case))
-    for message in messages.defer("photo").select_related("entered_by")[:MAX_EVENTS]:
+    for message in messages.defer("photo").select_related("entered_by")[: MAX_EVENTS + 1]:
         url = reverse("crisis:signal", args=[message.room_id, message.signal_id])
         title = str(capfirst(message.get_origin_display()))
         yield Event(message.said_at, title, message.text, str(message.entered_by or ""), url, message.pk)

@@ -328,7 +328,7 @@ def diagnose_addresses() -> Finding:
     return Finding(
         "advice",
         _("No addresses are loaded for: %(names)s. Addresses entered there are not geocoded")
-        % {"names": ", ".join(lacking[:MAX_LISTED_NAMES])},
+        % {"names": ", ".join(lacking[:MAX_LISTED_NAMES]) + ("…" if lacking[MAX_LISTED_NAMES:] else "")},
         _(
             "Download the file of your department (adresse.data.gouv.fr) or region (opendata.bosa.be), "
             "then run: boucle addresses load FILE"

@@ -25,14 +25,12 @@ from boucle.together.workshops.steps.access import get_facilitated_or_404
 from boucle.together.workshops.steps.actions import workshop as steps_workshop
 from boucle.together.workshops.steps.board import load_board
 
-MAX_LISTED = 200
-
 
 @require_safe
 def workshop_list(request: HttpRequest, slug: str) -> HttpResponse:
     """List a territory's workshops."""
     territory = layout.enter_group(request, slug)
-    workshops = list(queries.list_public(territory)[:MAX_LISTED])
+    workshops = list(queries.list_public(territory))
     plans = plans_queries.list_territory_plans(layout.get_request_territory(request))
     context = {"place": territory, "workshops": workshops, "plans": [each for each in plans if each.is_public]}
     return page_cache.mark_public(render(request, "workshops/results/list.html", context), territory)

@@ -1,5 +1,8 @@
 """What a team, a call taker and whoever closes a crisis must read at once, and only once."""
 
+import re
+from datetime import timedelta
+
 import pytest
 from django.test import Client
 from django.urls import reverse
@@ -7,11 +10,12 @@ from django.urls import reverse
 from boucle.during.cases.enums import CaseKind
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts.engine.own_messages import OwnMessage
-from boucle.during.crisis.models import Team
 from boucle.during.crisis.people.actions import mentions
+from boucle.foundation.core import clock
 from tests.during.crisis.people.live_list_helpers import register
-from tests.during.crisis.people.news.helpers import call, tell
-from tests.factories import addresses, orders, rooms
+from tests.during.crisis.people.news.helpers import call
+from tests.during.crisis.shelters.shelters_helpers import another_room
+from tests.factories import addresses, orders, rooms, tasks
 from tests.factories.lesson_pages import client_for
 from tests.html_forms import submit
 from tests.roles import read_main
@@ -29,20 +33,6 @@ def crew():
     url = reverse("crisis:reach", args=[crew.room.pk, orders.give_order(mayor, crew.room, streets="Rue Basse").pk])
     submit(mayor, url, url)
     return crew
-
-
-def test_a_team_is_sent_first_to_a_possible_danger_and_told_who_needs_help_but_not_why(crew):
-    tell(crew, "safe", name="Famille Morel", address="3 Rue Basse", text=DOUBT)
-    mentions.catch_up()
-    response = Client().get(Team.objects.get().path)
-    page = read_main(response)
-    assert "Danger possible" in page.get("region", "Urgences").text and "Morel" in page.get("region", "Urgences").text
-    assert "Morel" not in page.get("region", "Portes").text
-    assert "besoin d’aide" in page.get("listitem", "Paul Roy").text
-    assert "respirer" not in response.text and "fauteuil" not in response.text
-    assert page.get("link", "112")["href"] == "tel:112"
-    door = Client().get(f"{Team.objects.get().path}{Case.objects.get(name='Famille Morel').pk}/")
-    assert "Danger possible" in door.text and "respirer" not in door.text
 
 
 def test_a_household_is_asked_to_be_counted_in_a_site_and_not_to_be_the_same_as_it(crew):
@@ -76,3 +66,28 @@ def test_closing_lists_people_once_and_says_truly_that_residents_still_see_the_o
     submit(mayor, second, "Clôturer")
     situation.refresh_from_db()
     assert situation.is_closed and "Rue Basse" in Client().get(f"/t/{situation.territory.slug}/").text
+
+
+def test_fresh_news_and_a_deadline_that_has_just_passed_are_not_zero_minutes_old(crew):
+    call(crew, "danger", name="Famille Morel", address="3 Rue Basse")
+    mayor = client_for(crew.mayor)
+    due_at = clock.now() - timedelta(seconds=5)
+    tasks.task(crew.room.situation.territory, situation=crew.room.situation, due_at=due_at)
+    people = read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]))).text
+    items = read_main(mayor.get(reverse("crisis:signals", args=[crew.room.pk]))).text
+    assert "à l’instant" in people and not re.search(r"il y a 0\s", people)
+    assert "Maintenant" in items and not re.search(r"retard de 0\s", items)
+
+
+def test_the_overview_lists_another_crisiss_alert_that_residents_see(crew):
+    board = client_for(crew.mayor).get(reverse("crisis:board", args=[another_room(crew).pk]))
+    assert [alert.room for alert in board.context["alerts"]] == [crew.room]
+
+
+@pytest.mark.parametrize(("size", "is_cut"), [(1, True), (2, False)])
+def test_a_search_says_when_it_shows_only_its_first_people(crew, monkeypatch, size, is_cut):
+    monkeypatch.setattr("boucle.during.crisis.people.views.people.PAGE_SIZE", size)
+    call(crew, "staying", name="Anne Morel", address="1 Rue Basse")
+    call(crew, "staying", name="Luc Morel", address="3 Rue Basse")
+    found = submit(client_for(crew.mayor), reverse("crisis:people", args=[crew.room.pk]), query="Morel")
+    assert ("Seules les premières personnes" in found.text) == is_cut

@@ -185,6 +185,8 @@ def _render_list(request: HttpRequest, territory: Territory, form: EnrolForm, im
     # Searched by POST, since names and numbers must stay out of URLs.
     search = text.clean_line(request.POST.get("search", ""))[:100]
     counts, opted_out = queries.count_reachable(queries.select_subscribers(territory))
+    found = queries.annotate_opt_outs(queries.select_subscribers(territory, search)).select_related("territory")
+    rows = list(found.order_by("-pk")[: PAGE_SIZE + 1])
     context = {
         "import_form": import_form,
         "place": territory,
@@ -193,9 +195,8 @@ def _render_list(request: HttpRequest, territory: Territory, form: EnrolForm, im
         "opted_out": opted_out,
         "has_gateway": sms_queries.has_gateway(),
         "search": search,
-        "rows": queries.annotate_opt_outs(queries.select_subscribers(territory, search))
-        .select_related("territory")
-        .order_by("-pk")[:PAGE_SIZE],
+        "rows": rows[:PAGE_SIZE],
+        "has_more": len(rows) > PAGE_SIZE,
     }
     status = form_pages.STATUS_INVALID if form.errors or import_form.errors else 200
     return render(request, "crisis/subscribers/list.html", context, status=status)

@@ -25,7 +25,7 @@ from boucle.during.crisis.teams import queries as teams_queries
 from boucle.during.crisis.teams.views import find_linked_team, render_closed
 from boucle.foundation.core import clock, form_pages, page_cache
 from boucle.foundation.core.params import get_post_int
-from boucle.foundation.tasks.views import MAX_LISTED_TASKS, answer_task
+from boucle.foundation.tasks.views import answer_task
 
 FORM_METHODS = ["GET", "HEAD", "POST"]
 MAX_ENDED_TASKS = 5
@@ -47,7 +47,7 @@ def team_page(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
     tasks = teams_queries.select_team_tasks(team)
     if request.method == "POST":
         return answer_task(request, tasks, None)
-    open_tasks = list(tasks.open()[:MAX_LISTED_TASKS])
+    open_tasks = list(tasks.open())
     survey = teams_queries.find_survey(team, request.GET.get("street", ""))
     if team.situation.is_closed and not open_tasks and not survey:
         return render_closed(request)

@@ -61,7 +61,9 @@ def people_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     doubted_ids = find_doubted_ids(situation.pk)
     context["doubt"] = figures.describe_doubt(tally, count_possible_dangers(situation))
     if search.is_valid():
-        found = list(queries.search(situation, search.cleaned_data["query"]).select_related("situation")[:PAGE_SIZE])
+        matches = queries.search(situation, search.cleaned_data["query"]).select_related("situation")
+        found = list(matches[:PAGE_SIZE])
+        context["has_more"] = len(found) == PAGE_SIZE and matches[PAGE_SIZE:].exists()
         context["mentions"] = mentions = search_mentions(situation, search.cleaned_data["query"], ctx.user, found)
         access.log_access(situation=situation, cases=[each.case for each in mentions if each.case], user=ctx.user)
     else:

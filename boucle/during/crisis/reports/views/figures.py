@@ -2,6 +2,7 @@
 
 from datetime import datetime
 
+from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.utils.dateparse import parse_datetime
@@ -16,7 +17,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.tasks import queries as tasks_queries
 
-MAX_ROWS = 300
+PAGE_SIZE = 100
 TASK_FILTERS = {
     "open": _("To do, or under way"),
     "late": pgettext_lazy("tasks", "Late"),
@@ -35,8 +36,9 @@ def task_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     chosen = request.GET.get("show", "")
     chosen = chosen if chosen in TASK_FILTERS else "open"
     conditions = figures.build_task_filters(_parse_since(request, ctx.room.situation.activated_at), clock.now())
-    found = tasks_queries.list_situation_tasks(ctx.room.situation).filter(conditions[chosen])[:MAX_ROWS]
-    context = {"tasks": found, "filters": TASK_FILTERS, "chosen": chosen, "now": clock.now()}
+    found = tasks_queries.list_situation_tasks(ctx.room.situation).filter(conditions[chosen])
+    page = Paginator(found, PAGE_SIZE).get_page(request.GET.get("page"))
+    context = {"tasks": page, "filters": TASK_FILTERS, "chosen": chosen, "now": clock.now()}
     return render_room(request, ctx, "crisis/reports/tasks.html", context)
 
 
@@ -54,8 +56,9 @@ def fiche_list(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     chosen = request.GET.get("show", "")
     chosen = chosen if chosen in FICHE_FILTERS else State.PUBLISHED.value
     rows = figures.select_fiches(ctx.room).filter(state=chosen).select_related("territory", "theme")
-    fiches = [(row, _get_fiche_url(row)) for row in rows.order_by("-created_at", "-pk")[:MAX_ROWS]]
-    context = {"fiches": fiches, "filters": FICHE_FILTERS, "chosen": chosen}
+    page = Paginator(rows.order_by("-created_at", "-pk"), PAGE_SIZE).get_page(request.GET.get("page"))
+    fiches = [(row, _get_fiche_url(row)) for row in page]
+    context = {"page": page, "fiches": fiches, "filters": FICHE_FILTERS, "chosen": chosen}
     return render_room(request, ctx, "crisis/reports/fiches.html", context)
 
 

@@ -189,9 +189,6 @@ class ImportItemsForm(forms.Form):
         return results
 
 
-MAX_LISTED = 500
-
-
 def _list_items(consultation: Consultation) -> QuerySet[Item]:
     asked_items = RoundItem.objects.filter(item=OuterRef("pk"), round__opened_at__isnull=False)
     return consultation.items.annotate(is_asked=Exists(asked_items)).order_by("number")
@@ -244,7 +241,7 @@ def _render_items(
     request: HttpRequest, consultation: Consultation, type_: ItemType, form: ItemForm, import_form: ImportItemsForm
 ) -> HttpResponse:
     context = {
-        "items": list(_list_items(consultation)[:MAX_LISTED]),
+        "items": list(_list_items(consultation)),
         "types": [ItemType(item_type) for item_type in ITEM_TYPES_BY_METHOD[Method(consultation.method)]],
         "type": type_,
         "form": form,
