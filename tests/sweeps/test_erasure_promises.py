@@ -110,6 +110,7 @@ def test_the_confirmation_says_what_a_hold_leaves(crew, released, monkeypatch, c
     assert erased != "all" or selection == "the other rows"
 
 
+@pytest.mark.exhaustive
 def test_without_a_hold_the_erasure_is_final(crew, released):
     text, button, erased = erase(crew, list_keys(crew))
     check_promise(text, button, erased)

@@ -19,7 +19,7 @@ from boucle.foundation.messages.jobs import send_all_due
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation
 from boucle.together.directory.mapping import actions as mapping_actions
-from tests import html_forms, scenes
+from tests import html_forms, scenes, tiers
 from tests.commons.opendata import api_helpers
 from tests.factories import consultations, contributions, dominos, plans, rooms
 from tests.factories.lesson_pages import client_for
@@ -48,6 +48,8 @@ ENTRANCES = [
     Entrance("statement", "consultations:submit_statement"),
     Entrance("testimony", "lessons:testify"),
 ]
+REVIEWED = [each for each in ENTRANCES if each.is_reviewed]
+WITH_OWN_RECEIPT = [each for each in REVIEWED if each.kind in ("challenge", "initiative", "statement")]
 Town = namedtuple("Town", "place mayor urls")
 
 
@@ -129,8 +131,8 @@ def test_a_new_contributions_receipt_says_whether_it_awaits_review(town, entranc
     assert read_emails() == [set() if is_unquoted else true] * has_email
 
 
-@pytest.mark.parametrize("state", [State.PUBLISHED, State.REJECTED])
-@pytest.mark.parametrize("entrance", [each for each in ENTRANCES if each.is_reviewed], ids=lambda each: each.kind)
+@pytest.mark.parametrize("state", tiers.sample([State.PUBLISHED, State.REJECTED], [State.PUBLISHED]))
+@pytest.mark.parametrize("entrance", tiers.sample(REVIEWED, WITH_OWN_RECEIPT), ids=lambda each: each.kind)
 def test_a_form_that_is_sent_again_after_the_decision_no_longer_says_that_it_awaits_review(town, entrance, state):
     """A phone that lost the answer sends its form again, perhaps the next day."""
     row, client, exchange = send(town, entrance)
