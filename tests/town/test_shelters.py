@@ -11,7 +11,7 @@ from tests.town import aftermath, doors, shelter_checks, shelters, staff
 from tests.town.shelters import Sheltering
 from tests.town.town_helpers import ALL_SEEDS, STEP
 
-pytestmark = pytest.mark.usefixtures("gateway")
+pytestmark = [pytest.mark.essential, pytest.mark.usefixtures("gateway")]
 
 
 def list_steps(scene: Sheltering) -> list[Callable[[], object]]:
@@ -65,7 +65,8 @@ def evacuate_in_next_crisis(scene: Sheltering) -> None:
 
 @pytest.mark.parametrize("seed", tiers.sample(range(ALL_SEEDS), [0]))
 def test_shelters_and_their_people_follow_each_order(front, now, seed):
-    ledger = doors.build_ledger(front, seed, "BE" if seed % 2 else "FR", has_base=seed % 4 > 1)
+    # The French town has a base: without one, its "rue du Moulin" may be the "rue du Moulin Neuf".
+    ledger = doors.build_ledger(front, seed, "BE" if seed % 2 else "FR", has_base=seed % 4 != 1)
     start = clock.now()
     with ledger.town.telling_its_story():
         scene = shelters.build(ledger)

@@ -104,6 +104,8 @@ def test_an_order_over_the_evacuees_shelter_shows_and_sends_their_new_destinatio
     assert on_the_way not in send_waiting()
     order_return(mayor, zone)
     assert on_the_way not in send_waiting()
+    give_order(mayor, crew.room, streets="place Haute", **GAS)  # where they were sent instead
+    assert "Salle des f" in send_waiting()[on_the_way]
 
 
 def test_a_shelter_to_evacuate_is_something_to_move_and_not_one_more_person(crew, mayor):
@@ -126,6 +128,8 @@ def test_the_list_sends_nobody_home_while_another_order_holds_their_street(crew,
     for page in (read_page(mayor, crew, "people", show="return"), read_main(mayor.get(url(find(crew, "Aimé")))).text):
         assert "Ne doit pas encore rentrer" in page
         assert "à prévenir du retour" not in page and "Peut rentrer" not in page
+    assert "Évacuation levée" not in read_page(mayor, crew, "people")
+    assert is_other_crisis or "Doit rester à l’abri" in read_main(mayor.get(url(find(crew, "Félix")))).text
     order_return(mayor, other)
     assert "à prévenir du retour" in read_page(mayor, crew, "people", show="return")
 

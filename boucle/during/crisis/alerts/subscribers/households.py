@@ -48,6 +48,7 @@ class Sending:
     alert: PublicAlert  # the message counts among its deliveries, and stops with it
     told: Told | None
     detour: str = ""  # equal for two messages that name the same shelter, in place of one that is under an order
+    has_unsafe_shelter: bool = False  # one is under an order, and an earlier detour may have named it
 
     @property
     def answer(self) -> str:
@@ -61,7 +62,8 @@ class Sending:
     @property
     def is_redirected(self) -> bool:
         """They were told the same, but were sent to another shelter."""
-        return bool(self.detour and self.told and self.is_same_instruction and self.told.answer != self.answer)
+        was_sent_elsewhere = self.told is not None and self.told.answer != self.answer
+        return self.has_unsafe_shelter and self.is_same_instruction and was_sent_elsewhere
 
     @property
     def recipient(self) -> Recipient:
@@ -190,8 +192,10 @@ class Households:
             return None
         key = " ".join(sorted({self._build_key(answer) for _home, answer in concerned if answer.orders}))
         channel = recipients.get_channel(homes[0], self.prefix)
-        detours = {self._detours.get(order.key, "") for _home, answer in concerned for order in answer.orders}
-        return Sending(digest, channel, concerned or returning or judged, key, alert, told, "".join(sorted(detours)))
+        order_keys = {order.key for _home, answer in concerned for order in answer.orders}
+        detours = {self._detours[each] for each in order_keys if each in self._detours}
+        detour = "".join(sorted(detours))
+        return Sending(digest, channel, concerned or returning or judged, key, alert, told, detour, bool(detours))
 
     def _is_due(self, sending: Sending) -> bool:
         told = sending.told
@@ -270,7 +274,10 @@ class Households:
 
     @cached_property
     def _detours(self) -> dict[str, str]:
-        """By the key of an evacuation whose shelter is under an order, a checksum of what it now says instead."""
+        """By the key of an evacuation, while any shelter is under an order, a checksum of what it now says instead.
+
+        It is empty if the evacuation's own shelter is not under one.
+        """
         found = {}
         for key, alert in self.announced.latest.items():
             order = self.announced.orders[key]
@@ -278,8 +285,12 @@ class Households:
                 continue
             foreseen = self.announced.foreseen_shelters.get(key, [])
             shelters = foreseen or list_real_shelters(alert.room.situation.territory)
+            unsafe = [each for each in shelters if each.is_under_order and not each.closed_at]
+            if not unsafe:
+                continue
+            found[key] = ""
             named = named_shelters.search(named_shelters.build_search_text(alert), shelters)
-            if any(each.is_under_order and not each.closed_at for each in named):
+            if any(each in unsafe for each in named):
                 steps = display.build_alert_text(alert, alert.texts[0], foreseen).steps
                 found[key] = f"{zlib.crc32(repr(steps).encode()):x}"
         return found
