@@ -237,3 +237,12 @@ def test_the_database_constrains_the_witness_fields(place: Territory) -> None:
         with pytest.raises(IntegrityError), transaction.atomic():
             models.Testimony.objects.filter(pk=row.pk).update(**fields)
     assert queries.verify_history(row.contribution) is None
+
+
+def test_a_lesson_counts_no_testimony_while_its_own_awaits_review(place: Territory) -> None:
+    row = lessons.testimony(place, may_quote=False)
+    lesson = lessons.lesson(territory=place, testimonies=[row])
+    path = reverse("lessons:lesson", args=[lesson.contribution.reference])
+    assert "en tout" not in lesson_pages.page(Client(), path)
+    lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=accounts.coordinator(place)))
+    assert "1 témoignage en tout" in lesson_pages.page(Client(), path)
