@@ -139,3 +139,15 @@ def test_an_open_overview_updates_its_menu_and_shows_the_closing(phone: Page, li
     advance_until(phone, phone.locator(".tab-bar .count.is-danger", has_text="1").is_visible)
     close_situation(situation=crew.room.situation, by=crew.mayor)
     advance_until(phone, phone.locator(".page-header .badge", has_text="Crise clôturée").is_visible)
+
+
+@pytest.mark.parametrize(("before", "after"), [("", "#menu"), ("#menu", "#contenu")])
+def test_a_reload_follows_a_menu_that_opens_or_closes_meanwhile(
+    phone: Page, live_server: LiveServer, before: str, after: str
+) -> None:
+    crew = rooms.crew()
+    sign_in(phone, live_server, crew.mayor)
+    phone.goto(f"/room/{crew.room.pk}/{before}")
+    phone.evaluate("after => { window.isOld = true; livePage.reload(); location.hash = after }", after)
+    phone.wait_for_function("() => !window.isOld")
+    assert phone.url.endswith(after)

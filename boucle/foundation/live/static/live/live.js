@@ -132,17 +132,17 @@ window.livePage = (() => {
   }
 
   // Fetch the page before reloading it. If the reload showed an error page, this script could no longer retry.
-  let reloadUrl = null;
+  let reloadUrl = null; // empty for the current page, whose fragment changes whenever a phone's menu opens or closes
   const reloader = createPoller(async () => {
-    if (!reloadUrl) return;
+    if (reloadUrl === null) return;
     if (document.querySelector("#outbox") && outbox.listPending().length) return RETRY;
     if (isEditing()) throw new Problem("editing");
-    await fetchPage(reloadUrl);
-    if (reloadUrl === location.href) location.reload();
+    await fetchPage(reloadUrl || location.href);
+    if (!reloadUrl || reloadUrl === location.href) location.reload();
     else location.replace(reloadUrl);
   });
 
-  function reload(url = location.href) {
+  function reload(url = "") {
     reloadUrl = url;
     reloader.runIn(Math.random() * 1000);
   }
