@@ -287,8 +287,8 @@ def open_page(browser: Browser, server: LiveServer, **options: Any) -> Iterator[
         axe.without_scripts.add(context)
     context.set_default_timeout(10_000)
     context.on("page", lambda page: record_page_problems(page, problems))
-    yield context.new_page()
-    context.close()
+    with context:  # left open by a failure, its pages would poll the server during later tests
+        yield context.new_page()
     assert problems == []
 
 
