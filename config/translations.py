@@ -7,7 +7,8 @@ gettext. Message ids are extracted from Python sources and templates.
 import ast
 import re
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import cache
 from pathlib import Path
 
 import polib
@@ -84,10 +85,16 @@ def collect_used_ids() -> dict[MessageId, Path]:
     for folder in FOLDERS:
         for path in sorted((ROOT / folder).rglob("*.py")):
             if "migrations" not in path.parts:
-                used |= dict.fromkeys(extract_python_ids(path.read_text(encoding="utf-8")), path)
+                used |= dict.fromkeys(_list_ids(extract_python_ids, path.read_text(encoding="utf-8")), path)
         for path in sorted((ROOT / folder).rglob("templates/**/*.*")):
-            used |= dict.fromkeys(extract_template_ids(path.read_text(encoding="utf-8")), path)
+            used |= dict.fromkeys(_list_ids(extract_template_ids, path.read_text(encoding="utf-8")), path)
     return {key: path for key, path in used.items() if key[1]}
+
+
+@cache
+def _list_ids(extract: Callable[[str], Iterator[MessageId]], source: str) -> tuple[MessageId, ...]:
+    """Cached, because parsing every source takes seconds, and the tests do it for each language."""
+    return tuple(extract(source))
 
 
 def _collect_translated_ids(paths: list[Path]) -> set[MessageId]:
