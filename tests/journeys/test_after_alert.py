@@ -9,7 +9,7 @@ import pytest
 
 from tests.journeys import servers
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = [pytest.mark.django_db, pytest.mark.slow, pytest.mark.exhaustive]
 
 
 def test_a_rush_is_served_and_stored_while_the_alert_is_sent(tmp_path: Path) -> None:

@@ -226,6 +226,7 @@ def follow(page: Page, sent_email: str, address: str) -> Iterator[str]:
         yield f"{sent_email}: “{words}” on {address} answers {wrong}"
 
 
+@pytest.mark.exhaustive  # in CI, the sweeps' crawl opens the links of the emails that it causes
 @pytest.mark.usefixtures("own_demo")
 def test_every_link_of_every_email_opens_and_its_main_button_works(
     page: Page, live_server: LiveServer, settings: Settings

@@ -1,6 +1,5 @@
 """Read the demo's pages, PDFs and mailbox with an English browser, as a visitor and as each of its accounts."""
 
-import os
 import re
 from collections import Counter, defaultdict, deque
 from collections.abc import Iterator
@@ -19,8 +18,7 @@ from tests.sweeps.exchanges import Exchange
 
 type Shape = tuple[str, ...]
 
-IS_EXHAUSTIVE = bool(os.environ.get("ALL"))
-PAGES_PER_SHAPE = 3 if IS_EXHAUSTIVE else 1
+PAGES_PER_SHAPE = 3
 # Each page of these routes is read, because one shows far more of the data than another page does.
 WHOLE_ROUTES = {"site:territory", "plans:plan"}
 URL_BREAK = re.compile(r"(?<=[-/])\n")  # where a PDF wraps a URL
@@ -37,16 +35,12 @@ class Text(NamedTuple):
 
 
 def iter_texts() -> Iterator[Text]:
-    """Yield each text that the demo shows.
-
-    In CI, an account opens only the shapes of URL that no other account has opened. With ALL=1, each territory's
-    accounts have their own count, so that its pages are read too.
-    """
+    """Yield each text that the demo shows. Each territory's accounts have their own count of pages."""
     opened: defaultdict[object, Counter[Shape]] = defaultdict(Counter)
     for exchange in _walk(None, Counter()):
         yield from _list_shown(exchange)
     for user in User.objects.order_by("pk"):
-        territory = user.scopes.values_list("territory").first() if IS_EXHAUSTIVE else None
+        territory = user.scopes.values_list("territory").first()
         for exchange in _walk(user, opened[territory]):
             yield from _list_shown(exchange)
     for mail in MailboxMail.objects.all():

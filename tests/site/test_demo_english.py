@@ -159,6 +159,7 @@ def list_tour_texts() -> list[demo_pages.Text]:
 
 
 @pytest.mark.slow
+@pytest.mark.exhaustive  # it seeds a second demo; CI checks the data and the models that it is made from
 def test_the_tour_the_pages_and_the_mailbox_are_in_english(db: None, settings: Any) -> None:
     seed_english_demo(settings)
     texts = [*list_tour_texts(), *demo_pages.iter_texts()]

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from boucle.standby.journals import envelope
+from tests import tiers
 from tests.journeys import servers
 from tests.standby import simulation
 
@@ -29,6 +30,7 @@ def town(tmp_path):
             yield town
 
 
+@tiers.exhaustive_on("sqlite")  # the laptop is on SQLite either way
 def test_a_night_on_the_laptop_reaches_the_site_once_whatever_goes_wrong(town):
     """One test, because starting the processes takes most of its time."""
     town.open_crisis()

@@ -1,6 +1,5 @@
 """Open a page again with one of its lists too long for it, and read whether it says so."""
 
-import os
 import re
 from collections import Counter, defaultdict
 from contextlib import contextmanager
@@ -13,8 +12,8 @@ from lxml import html
 
 from tests.sweeps import exchanges, limits, routes
 from tests.sweeps.exchanges import Exchange
+from tests.tiers import IS_EXHAUSTIVE
 
-IS_EXHAUSTIVE = bool(os.environ.get("ALL"))
 ROUTES_PER_LIMIT = 2 if IS_EXHAUSTIVE else 1
 IN_CI = ("during.", "crisis/", "mutual_aid/", "foundation.tasks.")  # with every paginator
 # These limits may leave rows out without a word.

@@ -21,6 +21,7 @@ from tests.sweeps import routes
 from tests.sweeps.facts import build_real_town
 from tests.sweeps.foreign_words import FOREIGN
 from tests.sweeps.readings import read_text, walk_site
+from tests.tiers import IS_EXHAUSTIVE, sample
 
 pytestmark = [pytest.mark.essential, pytest.mark.slow, pytest.mark.usefixtures("db", "gateway")]
 TOWNS = {"BE": "Esneux", "FR": "Nantua"}
@@ -56,6 +57,7 @@ ONLY_IN_BELGIUM = {
 }
 OF_A_RECORD = ("/room/", "/s/", "/f/")  # the URLs of a commune's pages that do not name it
 MARGIN = 40
+PAGES_PER_ROUTE = 4 if IS_EXHAUSTIVE else 1
 
 
 def read_everything(town, language, is_its_own=lambda url: True):
@@ -67,7 +69,7 @@ def read_everything(town, language, is_its_own=lambda url: True):
     with town.flood() as board:
         staff = [board, reverse("site:setup"), reverse("plans:plan", args=[town.plan.slug])]
         for client, urls in ((Client(HTTP_ACCEPT_LANGUAGE=language), public), (town.client, staff)):
-            pages = walk_site(client, urls, pages_per_route=4)
+            pages = walk_site(client, urls, pages_per_route=PAGES_PER_ROUTE)
             yield from ((route, read_text(each)) for route, each in pages if is_its_own(each.wsgi_request.path))
         while jobs.process_outbox():
             pass
@@ -85,10 +87,9 @@ def list_foreign(texts, country):
     return sorted(found.values())
 
 
-@pytest.mark.parametrize(
-    ("country", "language"), [("BE", "fr"), pytest.param("BE", "en", marks=pytest.mark.exhaustive), ("FR", "fr")]
-)
-def test_a_site_names_nothing_of_the_other_country(country, language):
+@pytest.mark.parametrize("site", sample(["BE fr", "BE en", "FR fr"], ["BE fr"]))
+def test_a_site_names_nothing_of_the_other_country(site):
+    country, language = site.split()
     texts = list(read_everything(build_real_town(TOWNS[country], country), language))
     assert len({route for route, _text in texts}) > 150
     assert not (found := list_foreign(texts, country)), "\n".join(found)

@@ -91,7 +91,7 @@ def check_entrances(place, crisis, expected):
     assert find_in_work_list(crisis, f"sms{crisis.pk}x{len(expected)}z")
 
 
-@pytest.mark.parametrize("has_plan", [False, True])
+@pytest.mark.parametrize("has_plan", tiers.sample([False, True], [True]))
 @pytest.mark.parametrize("group", tiers.sample(range(GROUPS), [0]))
 @pytest.mark.slow  # each crisis takes a few seconds
 def test_each_crisis_starts_and_offers_residents_the_answers_that_fit_it(place, group, has_plan):

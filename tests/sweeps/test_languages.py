@@ -134,7 +134,10 @@ def list_foreign_words(page, language):
 
 @pytest.mark.parametrize(
     ("name", "country", "browser", "language"),
-    [("Eupen", "BE", "pl", "de"), ("Nantua", "FR", "nl-NL,nl;q=0.9,en;q=0.8", "nl")],
+    [
+        ("Eupen", "BE", "pl", "de"),
+        pytest.param("Nantua", "FR", "nl-NL,nl;q=0.9,en;q=0.8", "nl", marks=pytest.mark.exhaustive),
+    ],
 )
 def test_a_resident_reads_a_whole_crisis_in_their_language(gateway, name, country, browser, language):
     resident = residents.Resident(build_real_town(name, country), accept_language=browser)

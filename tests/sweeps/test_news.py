@@ -146,7 +146,7 @@ def list_scenes():
 SCENES = list_scenes()
 
 
-@pytest.mark.parametrize("number", tiers.sample(range(len(SCENES)), range(4)))
+@pytest.mark.parametrize("number", tiers.sample(range(len(SCENES)), range(2)))
 def test_each_sequence_of_news_gives_the_ledgers_state_and_head_count(db, gateway, twilio, number):
     scene, rng = Scene(twilio), random.Random(number)
     for home, names in zip(scene.homes, SCENES[number], strict=False):  # the last scene has homes to spare

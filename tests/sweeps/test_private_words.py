@@ -19,6 +19,7 @@ from tests.factories.lesson_pages import client_for
 from tests.html_forms import submit
 from tests.sweeps.facts import Fact, Town
 from tests.sweeps.readings import list_showing, read_site, squeeze
+from tests.tiers import sample
 
 pytestmark = [pytest.mark.essential, pytest.mark.slow, pytest.mark.usefixtures("db", "gateway")]
 SAID_BY_AN_ORDER = {"an order names its shelter, and staff approve its words before it is sent": "refuges"}
@@ -41,7 +42,7 @@ def read_public(town):
     return texts | {"subjects": squeeze(" ".join(each.subject for each in mail.outbox))}
 
 
-@pytest.mark.parametrize("is_open", [True, False])
+@pytest.mark.parametrize("is_open", sample([True, False], [True]))
 def test_no_private_word_reaches_the_public(is_open):
     town = Town()
     facts = [*town.type_facts(is_open=is_open), *comment_each_section(town)]
@@ -49,7 +50,8 @@ def test_no_private_word_reaches_the_public(is_open):
     calm = read_public(town)
     with town.flood():
         flooded = read_public(town)
-    for_staff = read_site(town.client, [reverse("plans:plan", args=[town.plan.slug])], ("plans", "town"))
+    sections = [f"/s/{each.contribution.reference}/" for each in town.plan.sections.all()]
+    for_staff = read_site(town.client, [*town.list_edit_pages(), *sections], namespaces=())
     private = [fact for fact in facts if fact.is_private]
     assert [fact for fact in private if not list_showing(for_staff, fact.value)] == []
     leaks = {f"{fact.page} {fact.name}: {route}" for fact in private for route in list_showing(calm, fact.value)}

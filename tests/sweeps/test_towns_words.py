@@ -34,8 +34,9 @@ def read_everything(town):
     texts = {}
     home = reverse("site:territory", args=[town.place.slug])
     starts = [home, reverse("plans:plan", args=[town.plan.slug]), town.url("overview")]
-    for reader, client in (("staff", town.client), ("resident", Client())):
-        texts |= {(reader, route): text for route, text in read_site(client, starts, NAMESPACES).items()}
+    records = town.list_edit_pages()  # some facts show nowhere else, and a sample might miss them
+    for reader, client, urls in (("staff", town.client, starts + records), ("resident", Client(), starts)):
+        texts |= {(reader, route): text for route, text in read_site(client, urls, NAMESPACES).items()}
     with town.flood() as board:
         for reader, client in (("staff in a flood", town.client), ("resident in a flood", Client())):
             found = read_site(client, [home, board], ("crisis", "site", "situations", "plans:activation"))
@@ -61,6 +62,7 @@ def test_every_changed_fact_replaces_its_old_value_everywhere():
     assert sorted(set(faults)) == []
 
 
+@pytest.mark.exhaustive  # the same reading, from other first values
 def test_what_the_questionnaire_and_the_model_wrote_follows_too():
     town = Town()
     town.publish()

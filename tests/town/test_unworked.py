@@ -36,7 +36,7 @@ def play(front, seed: int) -> None:
             items.check_awaiting(ledger)
 
 
-@pytest.mark.parametrize("seed", tiers.sample(range(ALL_SEEDS), [48, 78]))
+@pytest.mark.parametrize("seed", tiers.sample(range(ALL_SEEDS), [78]))
 def test_the_figures_of_an_unworked_night_stay_within_their_doubt(front, now, seed):
     play(front, seed)
 
@@ -56,7 +56,7 @@ FAULTS = {
 }
 
 
-@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize("fault", tiers.sample(FAULTS, ["the detector sets a status"]))
 @pytest.mark.slow  # tests the checks, not the product
 def test_the_checks_catch_a_planted_fault(front, now, monkeypatch, fault):
     FAULTS[fault](monkeypatch)

@@ -28,6 +28,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.territories.models import Territory
+from tests import scenes
 from tests.commons.opendata.import_helpers import read, read_to_publish, run_import
 from tests.factories import accounts, contributions, initiatives, mutual_aid, search, situations
 from tests.html_forms import submit
@@ -46,7 +47,7 @@ def start(group, user, nature=Nature.REAL):
     return start_crisis(territory=group, user=user, draft=draft)
 
 
-@pytest.fixture
+@scenes.scene
 def spring():
     """Four imported listings and five proposed: three published after four hours, one late, one never decided."""
     group = initiatives.metropole()

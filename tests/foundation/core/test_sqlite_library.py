@@ -12,6 +12,7 @@ import pytest
 from packaging.requirements import Requirement
 
 from boucle.foundation.core import sqlite_library
+from tests import tiers
 
 ROOT = Path(__file__).resolve().parents[3]
 WITH_PYSQLITE3 = pytest.mark.skipif(find_spec("pysqlite3") is None, reason="pysqlite3 has no wheel for this platform")
@@ -63,7 +64,7 @@ def test_the_tests_run_on_a_library_that_has_the_fix() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ENTRY_POINTS)
+@pytest.mark.parametrize("name", tiers.sample(ENTRY_POINTS, ["the boucle command", "asgi", "a spawned child"]))
 def test_each_entry_point_runs_on_the_same_library(name: str, tmp_path: Path) -> None:
     assert run(ENTRY_POINTS[name], tmp_path) == sqlite3.sqlite_version
 

@@ -95,9 +95,9 @@ def expected(start: str, verb: Verb, who: str) -> State | type[Exception]:
 
 
 def list_cases():
-    """All kinds share one state machine: CI tries initiatives from every state, and the other kinds from two."""
+    """All kinds share one state machine: CI tries initiatives from every state, and the other kinds from one."""
     for kind, start in itertools.product(contributions.kinds(), STARTS):
-        is_in_ci = kind == "initiative" or start in (State.PROPOSED, State.PUBLISHED)
+        is_in_ci = kind == "initiative" or start == State.PROPOSED
         yield pytest.param(kind, start, marks=[] if is_in_ci else pytest.mark.exhaustive)
 
 

@@ -50,7 +50,7 @@ from boucle.foundation.server.backups import archive, restore, staging, upgrade
 from boucle.foundation.server.models import Heartbeat, StoredSetting
 from boucle.foundation.server.queries import diagnostics, stored_settings
 from boucle.foundation.territories.models import Territory
-from tests import databases
+from tests import databases, tiers
 from tests.conftest import SHARED
 from tests.factories.open_items import list_differences
 from tests.foundation.server.released_backups_helpers import BY_POSTGRESQL, BY_SQLITE, RELEASED
@@ -85,10 +85,6 @@ VICTIMS = (
     "SELECT d.id, h.address, h.street, d.damage, d.team_id FROM recovery_door d JOIN cases_case h ON h.id = d.door_id",
 )
 ONCE = pytest.mark.only_on("sqlite", reason="uses its own SQLite files, whichever the engine")
-
-
-def exhaustive_on_postgresql(test):
-    return pytest.mark.exhaustive(test) if connection.vendor == "postgresql" else test
 
 
 @pytest.fixture(autouse=True)
@@ -263,7 +259,7 @@ def staged_rows(monkeypatch: pytest.MonkeyPatch) -> dict[str, list[Any]]:
     return staged
 
 
-@exhaustive_on_postgresql
+@pytest.mark.exhaustive  # CI restores the demo of the same release, and the newest one row by row
 def test_a_backup_of_the_first_release_is_restored_row_by_row(staged_rows: dict[str, list[Any]]) -> None:
     """On SQLite and on PostgreSQL, the restored values are those of the backup."""
     restored = restore.restore_backup(source=BY_SQLITE)
@@ -369,7 +365,7 @@ def check_append_only(model, **change) -> None:
 
 
 @pytest.mark.shared
-@exhaustive_on_postgresql
+@tiers.exhaustive_on("postgresql")
 @pytest.mark.parametrize("name", DEMOS[:-1])
 def test_the_whole_demo_of_each_earlier_release_is_restored(name: str, tmp_path: Path) -> None:
     restore_and_check_demo(name, tmp_path)

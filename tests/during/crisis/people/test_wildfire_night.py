@@ -4,7 +4,8 @@ from datetime import timedelta
 from uuid import uuid4
 
 import pytest
-from django.test import Client
+from django.conf import settings
+from django.test import Client, override_settings
 from django.urls import reverse
 
 from boucle.after.lessons.debrief.emergencies import list_emergencies
@@ -25,6 +26,7 @@ from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.tasks.queries import build_contact_path
 from boucle.foundation.territories.addresses import actions as addresses_actions
+from tests import gateways, scenes
 from tests.during.crisis.orders.wildfire import CASE
 from tests.during.crisis.people.mentions_helpers import answer
 from tests.during.crisis.people.wildfire import FAMILY, LUCIE, SCHMIDT, Fire
@@ -40,9 +42,10 @@ pytestmark = [pytest.mark.essential, pytest.mark.shared, pytest.mark.usefixtures
 CALM = "reste à l abri volets fermés"
 
 
-@pytest.fixture
-def fire(db):
-    return Fire()
+@scenes.scene
+def fire():
+    with gateways.serve() as gateway, override_settings(BOUCLE=settings.BOUCLE | gateway.settings):
+        return Fire()
 
 
 def test_a_known_numbers_sms_shows_its_household_at_once_and_adds_nobody(fire):
