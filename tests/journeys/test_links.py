@@ -36,7 +36,6 @@ from tests.journeys.links_helpers import sign_in
 
 Reader = tuple[User | None, list[str]]
 SIGN_IN = "account_login"
-FEW_PAGES = 3  # of each view, in CI
 
 
 def list_entry_urls() -> Iterator[str]:
@@ -134,23 +133,15 @@ def test_the_demo_has_every_situation_to_walk() -> None:
 
 
 @pytest.mark.usefixtures("demo", "db")
-@pytest.mark.parametrize(
-    ("role", "most"),
-    [
-        (visitor, FEW_PAGES),  # the sweeps follow the links and press the buttons of staff
-        *(
-            pytest.param(each, MAX, marks=pytest.mark.exhaustive)
-            for each in (*ROLES, facilitator, crisis_room, french_plan, belgian_plan)
-        ),
-    ],
-)
-def test_no_link_and_no_button_is_dead(role: Callable[[], Reader], most: int) -> None:
+@pytest.mark.exhaustive  # in CI, the sweeps' crawl follows each kind of link and presses each kind of button
+@pytest.mark.parametrize("role", [*ROLES, facilitator, crisis_room, french_plan, belgian_plan])
+def test_no_link_and_no_button_is_dead(role: Callable[[], Reader]) -> None:
     user, own = role()
     client = Client(headers={"accept-language": "fr"}, raise_request_exception=False)
     if user is not None:
         client.force_login(user)
     entries = [] if role is facilitator else list_entry_urls()  # the coordinator's walk opens them as the same user
-    walk = Crawler(client, most, goes_on=lambda address: is_walked_by(role, address)).through([*own, *entries])
+    walk = Crawler(client, MAX, goes_on=lambda address: is_walked_by(role, address)).through([*own, *entries])
     assert len(walk.read) > 50
     assert walk.problems == []
 

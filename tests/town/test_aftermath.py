@@ -14,7 +14,6 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.page_cache import middleware
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.personal_data.models import PendingErasure
-from tests import tiers
 from tests.html_forms import submit
 from tests.town import aftermath, checks, doors, figures, items, staff, states
 from tests.town.ledger import TO_CONFIRM, Ledger
@@ -116,8 +115,8 @@ FAULTS = {
 }
 
 
-@pytest.mark.parametrize("fault", tiers.sample(FAULTS, ["a check-in leaves cached occupancy"]))
-@pytest.mark.slow  # tests the checks, not the product
+@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.exhaustive  # tests the checks, not the product
 def test_the_ledger_catches_a_planted_fault(front, now, monkeypatch, fault):
     *change, complaint = FAULTS[fault]
     # Cached pages expire at each full minute, which would hide a stale one.

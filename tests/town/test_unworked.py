@@ -56,8 +56,8 @@ FAULTS = {
 }
 
 
-@pytest.mark.parametrize("fault", tiers.sample(FAULTS, ["the detector sets a status"]))
-@pytest.mark.slow  # tests the checks, not the product
+@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.exhaustive  # tests the checks, not the product
 def test_the_checks_catch_a_planted_fault(front, now, monkeypatch, fault):
     FAULTS[fault](monkeypatch)
     with pytest.raises(AssertionError, match="and the ledger"):

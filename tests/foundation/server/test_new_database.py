@@ -19,6 +19,7 @@ pytestmark = pytest.mark.only_on("sqlite", reason="PostgreSQL runs the migration
 
 
 @pytest.mark.slow
+@pytest.mark.exhaustive  # CI compares the script's schema with that of an upgraded release
 @pytest.mark.django_db(transaction=True)
 def test_the_script_matches_the_migrations(tmp_path: Path) -> None:
     assert schema.SCHEMA_SCRIPT.read_text(encoding="utf-8") == tables.describe_tables(tmp_path), (

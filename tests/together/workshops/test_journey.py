@@ -142,6 +142,7 @@ def test_the_cnfpt_process_leads_from_a_vote_to_a_table_and_back(browser: Browse
         expect(desk.locator(".work-table").first).to_contain_text(re.compile("Oser tester.*Le droit à l’erreur", re.S))
 
 
+@pytest.mark.exhaustive  # CI leads the other process through the same steps
 def test_the_liege_process_compares_four_models_at_one_of_three_tables(
     browser: Browser, live_server: LiveServer
 ) -> None:
