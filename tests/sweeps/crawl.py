@@ -176,7 +176,8 @@ class Crawl:
             yield exchange
 
     def _measure(self, route, exchange):
-        if exchange.page is None or exchange.status != 200:
+        is_unfolded = urlsplit(exchange.url).query == "all"  # by its link "See all"
+        if exchange.page is None or exchange.status != 200 or is_unfolded:
             return
         if count := prose.count_excess_words(exchange):
             self.long_pages[route] = max(self.long_pages.get(route, ()), (count, exchange.url))

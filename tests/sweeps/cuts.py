@@ -50,8 +50,9 @@ UNSAID = {
     """,
     "the page gives the true total, whether or not the list is cut": """
         before.dominos.runs.snapshot:MAX_NAMES commons.moderation.queries.queue:MAX_ITEMS
-        during.crisis.people.views.people:PAGE_SIZE
+        before.town.checks.views:MAX_SHOWN during.crisis.people.views.people:PAGE_SIZE
     """,
+    "the next rows appear as these are settled, and zones have their own page": "before.town.review.views:MAX_SHOWN",
     "it takes hundreds of risks, sections, vital sites or quotes, more than a town has": """
         before.dominos.power_cut.forms:MAX_SITES_ASKED before.dominos.sections.views:MAX_SECTIONS
         site.queries:MAX_RISK_ROWS together.consultations.coding.views.synthesis:MAX_CANDIDATES

@@ -112,11 +112,11 @@ def list_paginations():
 
 @functools.cache
 def map_constants():
-    """Return the constants that bound a slice, by file. One that ends in LENGTH cuts a text, not a list."""
+    """Return the constants that bound a slice, by file. One named for a LENGTH cuts a text, not a list."""
     found = defaultdict(set)
     for path, tree in _parse_source(r"\[:.*[A-Z]{3}|islice\("):
         module = ".".join(path.relative_to(SOURCE.parent).with_suffix("").parts)
-        names = {name for node in ast.walk(tree) for name in _list_bounds(node) if not name.endswith("LENGTH")}
+        names = {name for node in ast.walk(tree) for name in _list_bounds(node) if "LENGTH" not in name}
         found[str(path)] = {Constant(module, name) for name in names}
     return dict(found)
 

@@ -56,7 +56,7 @@ MAY_BE_REFUSED = {
 MAY_BE_LONG = {
     "it is a document, to read through or to print": """
         crisis:handover crisis:log crisis:unaccounted plans:offline_copy plans:offline_lasting site:guide
-        site:processing_record
+        site:processing_record consultations:report
     """,
 }
 # No page of the scene answers a GET on these.

@@ -25,7 +25,6 @@ CLOSED_CHALLENGES = (
     | Q(challenge__dependency__supplier__is_open=False)
 )
 MAX_CACHED_TOWNS = 16
-MAX_CHALLENGES = 20
 
 
 def list_inventories(territory: Territory, *, drafts: bool = False) -> QuerySet[Inventory]:
@@ -188,7 +187,7 @@ def list_challenges(inventory: Inventory) -> list[Challenge]:
         service__inventory=inventory, service__is_open=True, contribution__state=State.PUBLISHED
     )
     hidden = Q(dependency__supplier__is_open=False)
-    return list(challenges.exclude(hidden).select_related("contribution", "service")[:MAX_CHALLENGES])
+    return list(challenges.exclude(hidden).select_related("contribution", "service"))
 
 
 def group_sources_by_dependency(dependency_rows: list[Dependency]) -> dict[int, list[Provenance]]:

@@ -88,7 +88,7 @@ def _list_retired(town: Territory) -> list[views.Row]:
     return [
         views.build_row(record, type_)
         for type_ in types.TYPES
-        for record in type_.objects.filter(town=town, is_retired=True)[:MAX_SHOWN]
+        for record in type_.objects.filter(town=town, is_retired=True)
     ]
 
 

@@ -98,7 +98,7 @@ class GroupForm(forms.Form):
 
 
 PAGE_SIZE = 20
-MAX_LISTED = 500
+MAX_LETTERS = 500  # whose ids fit in a URL
 SHARED_EMAIL_WARNING = gettext_lazy(
     "Somebody else on the panel has this email address. Each gets their own link; if they are one person, remove one."
 )
@@ -148,14 +148,13 @@ def _redirect_after_invite(
 
 def get_letters_url(consultation: Consultation, people: list[Panellist]) -> str:
     url = reverse("consultations:letters", args=[consultation.contribution.reference])
-    return url + "?who=" + ",".join(str(panellist.pk) for panellist in people[:MAX_LISTED])
+    return url + "?who=" + ",".join(str(panellist.pk) for panellist in people[:MAX_LETTERS])
 
 
 def render_panel(request: HttpRequest, consultation: Consultation, user: User, **forms: Any) -> HttpResponse:
     """Render the panel page, and log that the user viewed the panellists' names and emails."""
     round_ = queries.find_last_round(consultation)
-    panel = list(turnout.list_panel(consultation, round_)[:MAX_LISTED])
-    page = Paginator(panel, PAGE_SIZE).get_page(request.GET.get("page"))
+    page = Paginator(turnout.list_panel(consultation, round_), PAGE_SIZE).get_page(request.GET.get("page"))
     people = list(page)
     lifecycle_actions.log_contact_access(
         contacts=[panellist.contact for panellist in people if panellist.contact], reader=user
