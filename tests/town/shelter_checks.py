@@ -17,6 +17,7 @@ from tests.town.shelters import Sheltering
 
 GO_HOME = ("à prévenir du retour", "Peut rentrer", "Évacuation levée")
 KEPT = ("Ne doit pas encore rentrer", "Doit rester à l’abri", "Doit évacuer")
+ASKED = "Demandez où se trouve ce foyer"
 WARNINGS = ("NE REJOIGNEZ PAS", "N'ALLEZ PAS")  # where no other shelter is open
 
 
@@ -30,6 +31,7 @@ def check(scene: Sheltering) -> None:
     check_registers(scene)
     check_managers_are_phoned(scene)
     check_rows(scene)
+    check_scripts(scene)
     check_messages(scene)
     items.check_stored()
 
@@ -83,6 +85,19 @@ def _check_return(scene: Sheltering, resident: Resident, row: str) -> None:
     for words in (row, facts):
         is_free = any(each in words for each in GO_HOME)
         assert not is_free, f"An order holds the home of {resident.name}, and staff read “{words}”."
+
+
+def check_scripts(scene: Sheltering) -> None:
+    """A caller's script keeps in a shelter only its own people. It asks their neighbours, unless they are elsewhere."""
+    for hall in (each for each in scene.open_halls if scene.get_instruction(each) == "stay"):
+        for resident in scene.households:
+            page = checks.read_text(states.open_case(scene.ledger, resident))
+            is_kept_there = f"{hall.name}. Mise à l’abri" in page
+            known_hall = scene.checked_in.get(resident) or scene.said_at.get(resident)
+            if known_hall is None:
+                assert not is_kept_there or ASKED in page, f"{resident.name} are taken to be at the {hall.name}."
+            elif known_hall != hall:
+                assert not is_kept_there, f"{resident.name} are at the {known_hall.name}, not at the {hall.name}."
 
 
 def check_messages(scene: Sheltering) -> None:

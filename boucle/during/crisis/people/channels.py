@@ -3,14 +3,13 @@
 from itertools import chain
 from typing import Any, NamedTuple
 
-from django.db.models import Q
-
 from boucle.during.cases import engine
 from boucle.during.cases.enums import CaseKind, CaseStatus
 from boucle.during.cases.losses import Losses
 from boucle.during.cases.models import Case
 from boucle.during.cases.queries import match_group, select_history
 from boucle.during.crisis.alerts import spoken, translations
+from boucle.during.crisis.alerts.confinements import Confinements
 from boucle.during.crisis.alerts.display import AlertText, build_alert_text
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.engine.own_messages import OwnMessage
@@ -18,10 +17,10 @@ from boucle.during.crisis.alerts.queries import find_order_alert, get_zone, says
 from boucle.during.crisis.alerts.wording import Wording
 from boucle.during.crisis.instructions import queries as instructions_queries
 from boucle.during.crisis.instructions.engine import NO_ORDER, Instruction, Ruling
-from boucle.during.crisis.models import AlertCall, AlertSubscriber, PublicAlert, Shelter, Stay
+from boucle.during.crisis.models import AlertCall, AlertSubscriber, PublicAlert
 from boucle.during.crisis.orders import destinations
 from boucle.during.crisis.people.queries import select_alert_calls
-from boucle.during.crisis.shelters.queries import list_available, select_confined_cases
+from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.callees import read_case, select_callees
 from boucle.during.mutual_aid.queries.needs import select_open_needs
@@ -106,13 +105,14 @@ def write_instruction(case: Case, situation: Situation) -> str:
 
 def _describe_obstacles(case: Case) -> dict[str, Any]:
     """Return the deaths and unfit homes of a case's household, and the shelter that it may not leave."""
-    confined = select_confined_cases(case.situation.room)
-    found = Losses(case.situation, confined).find(case.key, case.phones.splitlines(), case.location)
-    roots = [each.root_id for each in found]
-    stays = Stay.objects.filter(Q(case__in=roots) | Q(case__merged_into__in=roots), left_at=None)
+    numbers = case.phones.splitlines()
+    losses = Losses(case.situation).find(case.key, numbers, case.location)
+    confinement = Confinements(case.situation.room).find(case.key, numbers, case.location)
+    confined = confinement.find_shelter() if confinement else None
     return {
-        "losses": _keep_one_per_home(found),
-        "confined": Shelter.objects.filter(households__in=stays).exclude(confinements=None).first(),
+        "losses": _keep_one_per_home(losses),
+        "confined": confined,
+        "is_confinement_guessed": bool(confined and confinement and confinement.is_guessed),
     }
 
 

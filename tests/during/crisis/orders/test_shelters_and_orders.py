@@ -108,6 +108,29 @@ def test_an_order_over_the_evacuees_shelter_shows_and_sends_their_new_destinatio
     assert "Salle des f" in send_waiting()[on_the_way]
 
 
+def test_a_shelter_that_nobody_may_leave_keeps_its_own_people_and_not_their_neighbours(crew, mayor):
+    numbers = {"Wéry": "+33639980021", "Bouzid": "+33639980022", "Collard": "+33639980023"}
+    for name, number in numbers.items():
+        subscribe(crew, number, name=name, address=f"8 {COURT}")
+    hall = open_hall(crew)
+    zone = give_order(mayor, crew.room, streets=COURT, shelter=f"shelter-{hall.pk}")
+    desk = reverse("crisis:shelter", args=[crew.room.pk, hall.pk])
+    submit(mayor, desk, "Enregistrer l’arrivée", name="Wéry", size=2, phone=numbers["Wéry"])
+    opening.open_shelter(
+        room=crew.room, user=crew.mayor, draft=opening.ShelterDraft("Foyer", "1 place Haute"), form_key=ids.uuid7()
+    )
+    say(mayor, find(crew, "Bouzid"), "arrived", place="au foyer")
+    give_order(mayor, crew.room, streets=TILLEULS, **GAS)
+    send_waiting()
+    order_return(mayor, zone)
+    sent = send_waiting()
+    assert [name for name, number in numbers.items() if number in sent] == ["Bouzid"]
+    pages = {name: read_main(mayor.get(url(find(crew, name)))).text for name in numbers}
+    assert [name for name in numbers if "gardez tout le monde" in pages[name]] == ["Wéry", "Collard"]
+    assert [name for name in numbers if "Demandez où se trouve ce foyer" in pages[name]] == ["Collard"]
+    assert [name for name in numbers if "pouvez rentrer chez vous" in pages[name]] == ["Bouzid", "Collard"]
+
+
 def test_a_shelter_to_evacuate_is_something_to_move_and_not_one_more_person(crew, mayor):
     check_in(crew, "Morvan", 2)
     give_order(mayor, crew.room, streets="place Haute", shelter="none")

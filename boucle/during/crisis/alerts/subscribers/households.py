@@ -9,6 +9,7 @@ from functools import cached_property
 from boucle.during.cases.losses import Losses
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import display, named_shelters
+from boucle.during.crisis.alerts.confinements import Confinements
 from boucle.during.crisis.alerts.engine import own_messages, phrases
 from boucle.during.crisis.alerts.engine.own_messages import OwnMessage
 from boucle.during.crisis.alerts.subscribers import last_instructions, recipients
@@ -20,12 +21,7 @@ from boucle.during.crisis.enums import AlertChannel, CapStatus
 from boucle.during.crisis.instructions import engine
 from boucle.during.crisis.instructions.engine import Instruction, Order, Ruling
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert
-from boucle.during.crisis.shelters.queries import (
-    list_real_shelters,
-    select_confined_cases,
-    select_exposed,
-    select_occupants,
-)
+from boucle.during.crisis.shelters.queries import list_real_shelters, select_exposed, select_occupants
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import phones
 from boucle.foundation.sms import queries as sms_queries
@@ -83,7 +79,7 @@ class Households:
         self._wording = Wording(self.announced.latest, foreseen=self.announced.foreseen_shelters)
         self._messages: dict[object, OwnMessage] = {}
         self._texts: dict[int, str] = {}
-        self._losses: dict[int, Losses] = {}
+        self._obstacles: dict[int, tuple[Losses, Confinements]] = {}  # to a return, by room
         self._sheltered: dict[int, set[str]] = {}  # by room, the keys and numbers of those who have checked in
 
     def load_chunk(self, after: int) -> tuple[list[Recipient], int | None]:
@@ -113,7 +109,7 @@ class Households:
     def is_withheld(self, sending: Sending) -> bool:
         """Staff phone a bereaved, homeless or confined household instead of sending it the return."""
         return any(
-            self._get_losses(answer.put_off or answer.ended).find(home.case_key, [home.destination], home.location)
+            self._has_obstacle(home, answer.put_off or answer.ended)
             for home, answer in sending.homes
             if answer.ended and self._sends_home(answer)
         )
@@ -257,11 +253,11 @@ class Households:
         sure = answer.order.instruction if answer.order else ""
         return "?".join([*(self._conditions[each.key] for each in answer.possible), sure])
 
-    def _get_losses(self, order: Order) -> Losses:
+    def _has_obstacle(self, home: Recipient, order: Order) -> bool:
         room = order.zone.room
-        if room.pk not in self._losses:
-            self._losses[room.pk] = Losses(room.situation, select_confined_cases(room))
-        return self._losses[room.pk]
+        if room.pk not in self._obstacles:
+            self._obstacles[room.pk] = Losses(room.situation), Confinements(room)
+        return any(each.find(home.case_key, [home.destination], home.location) for each in self._obstacles[room.pk])
 
     @cached_property
     def _conditions(self) -> dict[str, str]:
