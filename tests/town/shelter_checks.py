@@ -98,6 +98,8 @@ def check_scripts(scene: Sheltering) -> None:
                 assert not is_kept_there or ASKED in page, f"{resident.name} are taken to be at the {hall.name}."
             elif known_hall != hall:
                 assert not is_kept_there, f"{resident.name} are at the {known_hall.name}, not at the {hall.name}."
+            else:
+                assert "pouvez rentrer" not in page, f"{resident.name} must stay in the {hall.name}, and are sent home."
 
 
 def check_messages(scene: Sheltering) -> None:

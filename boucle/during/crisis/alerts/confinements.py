@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from django.db.models import Q
+from django.db.models.functions import Coalesce
 
 from boucle.during.cases.enums import CaseStatus
 from boucle.during.cases.homes import HomeIndex
@@ -17,13 +18,8 @@ from boucle.foundation.territories.addresses.values import Address
 
 @dataclass(frozen=True)
 class Confinement:
-    row: Case  # in the shelter's register
-    is_guessed: bool = False  # they share only an address with it
-
-    def find_shelter(self) -> Shelter | None:
-        root_id = self.row.root_id
-        stays = Stay.objects.filter(Q(case=root_id) | Q(case__merged_into=root_id), left_at=None)
-        return Shelter.objects.filter(households__in=stays).exclude(confinements=None).first()
+    shelter: Shelter
+    is_guessed: bool = False  # they share only an address with somebody who is there
 
 
 class Confinements:
@@ -31,30 +27,55 @@ class Confinements:
 
     def __init__(self, room: Room) -> None:
         self._room = room
-        self._confined = HomeIndex(shelters_queries.select_confined_cases(room).select_related("split_from"))
+        self._shelters = list(shelters_queries.with_orders(shelters_queries.select_exposed(room)))
+        self._confined = {each.pk: each for each in self._shelters if each.is_confined}
 
     def find(self, key: str, numbers: Sequence[str], home: Address) -> Confinement | None:
-        """Somebody of the same address may be with them, unless known to be at another shelter."""
+        """A register decides, then their own news. Without either, they may be with the others of their address."""
         if not self._confined:
             return None
-        if own := self._confined.find_own(key, numbers):
-            return Confinement(own[0])
-        housemates = self._confined.find_housemates(home)
-        if not housemates or self._elsewhere.find_own(key, numbers):
-            return None
-        return Confinement(housemates[0], is_guessed=True)
+        if shelter := self._registered.find_own(key, numbers):
+            return Confinement(shelter)
+        if shelter := self._arrived.find_own(key, numbers):
+            return Confinement(shelter) if shelter.is_confined else None
+        shelter = self._registered.find_by_home(home)
+        return Confinement(shelter, is_guessed=True) if shelter else None
 
     @cached_property
-    def _elsewhere(self) -> HomeIndex:
-        """Those who have arrived at a shelter that they may leave, whether or not its register has them."""
-        shelters = list(shelters_queries.with_orders(shelters_queries.select_exposed(self._room)))
+    def _registered(self) -> _Presences:
+        stays = Stay.objects.filter(shelter__in=list(self._confined), left_at=None, case__isnull=False)
+        rows = stays.values_list(Coalesce("case__continued_as", "case__merged_into", "case"), "shelter")
+        return _Presences({root_id: self._confined[shelter_id] for root_id, shelter_id in rows})
+
+    @cached_property
+    def _arrived(self) -> _Presences:
         arrived = Case.objects.filter(situation=self._room.situation, status=CaseStatus.ARRIVED, merged_into=None)
-        places = [each for each in set(arrived.values_list("place", flat=True)) if _names_free_shelter(each, shelters)]
-        roots = arrived.filter(place__in=places)
-        rows = Case.objects.filter(Q(pk__in=roots) | Q(merged_into__in=roots))
-        return HomeIndex(rows.select_related("split_from"))
+        places = dict(arrived.values_list("pk", "place"))
+        named = {place: self._find_named(place) for place in set(places.values())}
+        return _Presences({root_id: shelter for root_id, place in places.items() if (shelter := named[place])})
+
+    def _find_named(self, place: str) -> Shelter | None:
+        """Of two shelters that a place names, the one under an order is the safer guess."""
+        named = named_shelters.search(named_shelters.normalize(place), self._shelters)
+        return max(named, key=lambda each: each.is_confined, default=None)
 
 
-def _names_free_shelter(place: str, shelters: Sequence[Shelter]) -> bool:
-    named = named_shelters.search(named_shelters.normalize(place), shelters)
-    return bool(named) and not any(each.is_confined for each in named)
+class _Presences:
+    """At which shelter some cases are."""
+
+    def __init__(self, shelters: dict[int, Shelter]) -> None:
+        self._shelters = shelters  # by the id of a case
+        root_ids = list(shelters)
+        rows = Case.objects.filter(Q(pk__in=root_ids) | Q(merged_into__in=root_ids)).select_related("split_from")
+        self._index = HomeIndex(rows)
+
+    def find_own(self, key: str, numbers: Sequence[str]) -> Shelter | None:
+        return self._choose(self._index.find_own(key, numbers))
+
+    def find_by_home(self, home: Address) -> Shelter | None:
+        return self._choose(self._index.find_housemates(home))
+
+    def _choose(self, rows: Sequence[Case]) -> Shelter | None:
+        """A parted household is kept in if any of its parts is."""
+        shelters = (self._shelters.get(row.pk) or self._shelters[row.root_id] for row in rows)
+        return max(shelters, key=lambda each: each.is_confined, default=None)

@@ -108,11 +108,10 @@ def _describe_obstacles(case: Case) -> dict[str, Any]:
     numbers = case.phones.splitlines()
     losses = Losses(case.situation).find(case.key, numbers, case.location)
     confinement = Confinements(case.situation.room).find(case.key, numbers, case.location)
-    confined = confinement.find_shelter() if confinement else None
     return {
         "losses": _keep_one_per_home(losses),
-        "confined": confined,
-        "is_confinement_guessed": bool(confined and confinement and confinement.is_guessed),
+        "confined": confinement.shelter if confinement else None,
+        "is_confinement_guessed": bool(confinement and confinement.is_guessed),
     }
 
 

@@ -177,11 +177,6 @@ def load_orders(shelter: Shelter) -> Shelter:
     return shelter
 
 
-def select_confined_cases(room: Room) -> QuerySet[Case]:
-    """Select every row of those who are in a shelter that nobody may leave."""
-    return select_occupants(select_exposed(room).filter(_match_confined()))
-
-
 def select_occupants(shelters: QuerySet[Shelter]) -> QuerySet[Case]:
     """Select every row of those who are checked in at these shelters."""
     roots = cases_queries.select_roots(Case.objects.filter(stays__shelter__in=shelters, stays__left_at=None))

@@ -131,6 +131,19 @@ def test_a_shelter_that_nobody_may_leave_keeps_its_own_people_and_not_their_neig
     assert [name for name in numbers if "pouvez rentrer chez vous" in pages[name]] == ["Bouzid", "Collard"]
 
 
+def test_somebody_only_said_to_be_in_a_shelter_that_nobody_may_leave_is_not_sent_home(crew, mayor):
+    number = "+33639980021"
+    subscribe(crew, number, name="Bouzid", address=f"8 {COURT}")
+    zone = give_order(mayor, crew.room, streets=COURT, shelter=f"shelter-{open_hall(crew).pk}")
+    say(mayor, find(crew, "Bouzid"), "arrived", place="à la salle des fêtes")
+    give_order(mayor, crew.room, streets=TILLEULS, **GAS)
+    send_waiting()
+    order_return(mayor, zone)
+    assert number not in send_waiting()
+    page = read_main(mayor.get(url(find(crew, "Bouzid")))).text
+    assert "gardez tout le monde" in page and "pouvez rentrer" not in page
+
+
 def test_a_shelter_to_evacuate_is_something_to_move_and_not_one_more_person(crew, mayor):
     check_in(crew, "Morvan", 2)
     give_order(mayor, crew.room, streets="place Haute", shelter="none")
