@@ -32,6 +32,7 @@ def check(scene: Sheltering) -> None:
     check_managers_are_phoned(scene)
     check_rows(scene)
     check_scripts(scene)
+    check_kept_in_are_phoned(scene)
     check_messages(scene)
     items.check_stored()
 
@@ -102,6 +103,16 @@ def check_scripts(scene: Sheltering) -> None:
                 assert "pouvez rentrer" not in page, f"{resident.name} must stay in the {hall.name}, and are sent home."
 
 
+def check_kept_in_are_phoned(scene: Sheltering) -> None:
+    """Those who must stay in a shelter are sent no return, so staff are asked to tell them."""
+    for resident, hall in scene.said_at.items():
+        is_kept_in = scene.get_instruction(hall) == "stay" and not scene.ledger.list_orders(resident)
+        if is_kept_in and resident not in scene.kept_in:
+            scene.kept_in.add(resident)
+            [row] = [each for each in _read_rows(scene) if each.startswith(resident.name)]
+            assert GO_HOME[0] in row or "pouvez rentrer" in scene.last_texts[resident], f"Nobody is to tell “{row}”."
+
+
 def check_messages(scene: Sheltering) -> None:
     """Those on their way were not last sent to a shelter under an order. Those in one are not sent to another."""
     while dispatch.queue_next_chunks():
@@ -122,7 +133,7 @@ def _check_message(scene: Sheltering, resident: Resident, text: str) -> None:
         if resident in scene.checked_in:
             is_sent_elsewhere = earlier and invitation in text and scene.checked_in[resident] != hall
             assert not is_sent_elsewhere, f"{resident.name} has checked in, and is sent “{text}”."
-        elif scene.get_instruction(hall):
+        elif scene.get_instruction(hall) and resident not in scene.kept_in:
             is_warned_off = any(each in last for each in WARNINGS)
             assert is_warned_off or invitation not in last, (
                 f"The {hall.name} is under an order, and {resident.name} last read “{last}”."

@@ -37,6 +37,7 @@ class Sheltering:
     halls: list[Hall]
     checked_in: dict[Resident, Hall] = field(default_factory=dict)
     said_at: dict[Resident, Hall] = field(default_factory=dict)  # by a caller, and in no register
+    kept_in: set[Resident] = field(default_factory=set)  # of those, who could not go out when their home was released
     last_texts: dict[Resident, str] = field(default_factory=dict)
 
     @property
@@ -88,6 +89,7 @@ def evacuate(scene: Sheltering) -> None:
         if each not in scene.checked_in:
             each.state = TO_CONFIRM
     scene.said_at.clear()
+    scene.kept_in.clear()
     scene.last_texts.clear()
 
 
