@@ -393,7 +393,12 @@ def select_unread_notes(case: Case) -> QuerySet[StatusUpdate]:
 
 def select_roots(rows: QuerySet[Case]) -> QuerySet[Case]:
     """Select the cases of which these rows are part."""
-    return Case.objects.filter(pk__in=rows.order_by().values_list(Coalesce("continued_as", "merged_into", "id")))
+    return Case.objects.filter(pk__in=rows.order_by().values_list(build_root_id()))
+
+
+def build_root_id(path: str = "") -> Coalesce:
+    """Return the id of the case of which a row is part. `path` leads to the row, as "case__" does."""
+    return Coalesce(f"{path}continued_as", f"{path}merged_into", f"{path}id")
 
 
 def match_without_alarm(*conditions: Q) -> Q:

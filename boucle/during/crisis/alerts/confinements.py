@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from django.db.models import Q
-from django.db.models.functions import Coalesce
 
 from boucle.during.cases.enums import CaseStatus
 from boucle.during.cases.homes import HomeIndex
 from boucle.during.cases.models import Case
+from boucle.during.cases.queries import build_root_id
 from boucle.during.crisis.alerts import named_shelters
 from boucle.during.crisis.models import Room, Shelter, Stay
 from boucle.during.crisis.shelters import queries as shelters_queries
@@ -31,7 +31,7 @@ class Confinements:
         self._confined = {each.pk: each for each in self._shelters if each.is_confined}
 
     def find(self, key: str, numbers: Sequence[str], home: Address) -> Confinement | None:
-        """A register decides, then their own news. Without either, they may be with the others of their address."""
+        """Return the shelter that a household may not leave: from a register, else its news, else its address."""
         if not self._confined:
             return None
         if shelter := self._registered.find_own(key, numbers):
@@ -44,7 +44,7 @@ class Confinements:
     @cached_property
     def _registered(self) -> _Presences:
         stays = Stay.objects.filter(shelter__in=list(self._confined), left_at=None, case__isnull=False)
-        rows = stays.values_list(Coalesce("case__continued_as", "case__merged_into", "case"), "shelter")
+        rows = stays.values_list(build_root_id("case__"), "shelter")
         return _Presences({root_id: self._confined[shelter_id] for root_id, shelter_id in rows})
 
     @cached_property
