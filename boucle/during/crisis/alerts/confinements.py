@@ -31,7 +31,11 @@ class Confinements:
         self._confined = {each.pk: each for each in self._shelters if each.is_confined}
 
     def find(self, key: str, numbers: Sequence[str], home: Address) -> Confinement | None:
-        """Return the shelter that a household may not leave: from a register, else its news, else its address."""
+        """Return the shelter that a household may not leave, if any.
+
+        A shelter's register counts first, then news that the household has arrived at one.
+        Failing both, it may be with somebody of its address who is in a register.
+        """
         if not self._confined:
             return None
         if shelter := self._registered.find_own(key, numbers):
@@ -55,13 +59,13 @@ class Confinements:
         return _Presences({root_id: shelter for root_id, place in places.items() if (shelter := named[place])})
 
     def _find_named(self, place: str) -> Shelter | None:
-        """Of two shelters that a place names, the one under an order is the safer guess."""
+        """Return the shelter that a place names. If it names two, the one under an order is the safer guess."""
         named = named_shelters.search(named_shelters.normalize(place), self._shelters)
         return max(named, key=lambda each: each.is_confined, default=None)
 
 
 class _Presences:
-    """At which shelter some cases are."""
+    """Finds the shelter where a case is, from its key, its phone numbers or its address."""
 
     def __init__(self, shelters: dict[int, Shelter]) -> None:
         self._shelters = shelters  # by the id of a case
@@ -76,6 +80,6 @@ class _Presences:
         return self._choose(self._index.find_housemates(home))
 
     def _choose(self, rows: Sequence[Case]) -> Shelter | None:
-        """A parted household is kept in if any of its parts is."""
+        """Return the shelter of these rows. A parted household is kept in if any of its parts is."""
         shelters = (self._shelters.get(row.pk) or self._shelters[row.root_id] for row in rows)
         return max(shelters, key=lambda each: each.is_confined, default=None)
